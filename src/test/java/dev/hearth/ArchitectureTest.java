@@ -19,7 +19,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.hearth.application.Adapters;
-import dev.hearth.application.ClusterPorts;
+import dev.hearth.application.ClusterScopedAdapters;
 import dev.hearth.application.UseCases;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.engine.plan.Step;
@@ -108,7 +108,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("dev.hearth.port..", "dev.hearth.support..", "dev.hearth.domain..", "java..", JSPECIFY)
-            .because("a port is expressed in domain terms, whichever library implements it");
+            .because("a port interface uses only domain types, whichever library implements it");
 
     @ArchTest
     static final ArchRule MANIFEST_DEPENDENCIES = classes()
@@ -163,7 +163,7 @@ class ArchitectureTest {
                     "dev.hearth.sealing..",
                     "java..",
                     JSPECIFY)
-            .because("steps use only ports, so they also run on the simulator");
+            .because("steps use only port interfaces, so they also run on the simulator");
 
     @ArchTest
     static final ArchRule SEALING_DEPENDENCIES = classes()
@@ -214,7 +214,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("dev.hearth.i18n..", "dev.hearth.domain..", "java..", JSPECIFY)
-            .because("the CLI uses the same texts as the window, without JavaFX");
+            .because("the CLI uses the same text bundles as the GUI, without JavaFX");
 
     @ArchTest
     static final ArchRule ADAPTERS_USE_NO_HIGHER_LAYER = noClasses()
@@ -229,7 +229,7 @@ class ArchitectureTest {
                             "dev.hearth.support..",
                             "dev.hearth.engine..")))
             .allowEmptyShould(true)
-            .because("an adapter only implements ports with one library");
+            .because("an adapter does nothing but implement port interfaces with one library");
 
     @ArchTest
     static final ArchRule ADAPTERS_ARE_INDEPENDENT = slices().matching("dev.hearth.adapter.(*)..")
@@ -314,7 +314,8 @@ class ArchitectureTest {
                     "dev.hearth.application..",
                     "dev.hearth.cli..",
                     "dev.hearth.ui..")
-            .because("the simulator replaces only the ports, and the code above them is the real code");
+            .because(
+                    "the simulator replaces only the adapters; all code that calls the port interfaces is production code");
 
     @ArchTest
     static final ArchRule UI_DEPENDENCIES = noClasses()
@@ -333,7 +334,7 @@ class ArchitectureTest {
                     "dev.hearth.bootstrap..",
                     "dev.hearth.cli..",
                     "dev.hearth.engine.execution..")
-            .because("the window is a client of the application layer and is independent of the CLI");
+            .because("the GUI is a client of the application layer and is independent of the CLI");
 
     @ArchTest
     static final ArchRule CLI_DEPENDENCIES = noClasses()
@@ -353,7 +354,7 @@ class ArchitectureTest {
                     "dev.hearth.ui..",
                     "dev.hearth.engine.execution..",
                     "javafx..")
-            .because("the CLI is a client of the application layer and is independent of the window");
+            .because("the CLI is a client of the application layer and is independent of the GUI");
 
     @ArchTest
     static final ArchRule APPLICATION_DEPENDENCIES = noClasses()
@@ -369,14 +370,14 @@ class ArchitectureTest {
                     "dev.hearth.cli..",
                     "javafx..",
                     "picocli..")
-            .because("use cases are the same for the window and the CLI, and for real and simulated homelabs");
+            .because("use cases are the same for the GUI and the CLI, and for real and simulated homelabs");
 
     @ArchTest
     static final ArchRule ONLY_COMPOSITION_CODE_SEES_ALL_PORTS = noClasses()
             .that()
             .resideOutsideOfPackages("dev.hearth.bootstrap..", "dev.hearth.ui.window..")
             .and()
-            .doNotBelongToAnyOf(Adapters.class, UseCases.class, ClusterPorts.class, HearthCommand.class)
+            .doNotBelongToAnyOf(Adapters.class, UseCases.class, ClusterScopedAdapters.class, HearthCommand.class)
             .and()
             .doNotHaveSimpleName("CommandDispatcher")
             .should()
@@ -389,7 +390,7 @@ class ArchitectureTest {
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true)
-            .because("pages share only the draft, so they can be added, removed and reordered");
+            .because("wizard pages share only the cluster draft, so they can be added, removed and reordered");
 
     @ArchTest
     static final ArchRule VIEW_MODELS_NEED_NO_TOOLKIT = noClasses()

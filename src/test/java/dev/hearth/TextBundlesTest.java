@@ -34,8 +34,8 @@ class TextBundlesTest {
     private static final Texts ENGLISH = Texts.forLocale(Locale.ENGLISH);
     private static final Path BUNDLES = Path.of("resources/dev/hearth/texts");
     /**
-     * Matches {@code texts.get("key"}, {@code text("key"} and the reason key of an edge. A key that ends with a dot is
-     * a prefix.
+     * Matches {@code texts.get("key"}, {@code text("key"} and the key of the text that explains a dependency between
+     * steps. A key that ends with a dot is a prefix.
      */
     private static final List<Pattern> KEY_USAGES = List.of(
             Pattern.compile(
@@ -44,7 +44,7 @@ class TextBundlesTest {
             Pattern.compile("\\bEdge\\.(?:hard|recommended)\\([^;]*?\"(edge\\.[a-z0-9.-]+)\""));
 
     @Test
-    void everyProblemCodeHasTitleFoundAndFix() {
+    void everyProblemCodeHasTitleDescriptionAndFixText() {
         List<String> missing = new ArrayList<>();
         for (ProblemCode code : ProblemCode.values()) {
             for (String part : List.of("title", "found", "fix")) {

@@ -84,12 +84,12 @@ public final class HostKeyVerifier implements HostKeyRepository {
 
     @Override
     public void add(HostKey key, @Nullable UserInfo user) {
-        throw new IllegalStateException("a key is pinned by a person, never by a handshake");
+        throw new IllegalStateException("only the user can pin a host key; a handshake must not add one");
     }
 
     @Override
     public void remove(String host, String type) {
-        throw new IllegalStateException("a key is forgotten by a person, never by a handshake");
+        throw new IllegalStateException("only the user can unpin a host key; a handshake must not remove one");
     }
 
     @Override

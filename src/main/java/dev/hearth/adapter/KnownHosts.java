@@ -103,7 +103,10 @@ public final class KnownHosts {
                 e);
     }
 
-    /** One line of the file. A comment or a line with a marker has no names. */
+    /**
+     * One line of the known_hosts file. The list of host names is empty for a comment, and for a line with a marker
+     * such as {@code @revoked}.
+     */
     private record Entry(List<String> names, SshPublicKey key) {
         private static final Entry NONE = new Entry(List.of(), new SshPublicKey("", ""));
 

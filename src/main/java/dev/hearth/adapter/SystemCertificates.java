@@ -43,7 +43,8 @@ final class SystemCertificates {
         List<X509Certificate> certificates = new ArrayList<>();
         for (String location : locations) {
             try {
-                // Never true on Windows, where any user could create a file at these paths.
+                // The bundle files are Unix paths, so this condition skips them on Windows, where any user could create
+                // a file at such a path.
                 if (location.startsWith(File.separator)) {
                     certificates.addAll(parsePem(Files.readString(Path.of(location), StandardCharsets.ISO_8859_1)));
                     break;
@@ -75,7 +76,7 @@ final class SystemCertificates {
                 certificates.add((X509Certificate)
                         CertificateFactory.getInstance("X.509").generateCertificate(input));
             } catch (CertificateException e) {
-                // Skip it. The next certificate may be valid.
+                // Skip the unsupported certificate. The next one may be valid.
             }
         }
         return certificates;

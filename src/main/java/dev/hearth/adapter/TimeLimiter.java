@@ -33,7 +33,7 @@ public final class TimeLimiter {
         try {
             return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw (IOException) new SocketTimeoutException("nothing within " + timeout).initCause(e);
+            throw (IOException) new SocketTimeoutException("timed out after " + timeout).initCause(e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;

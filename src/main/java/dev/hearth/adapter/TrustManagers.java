@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Builds the TLS trust managers, which trust the JDK's root CAs plus additional ones.
  *
  * <p>The additional CAs normally come from the workstation's trust store, where users add their private CA. For a host
- * that the cluster also connects to, they come from the plan, because the cluster knows no others.
+ * that the cluster also connects to, such as the Git server, they come from the plan file instead, because the cluster
+ * does not have the workstation's CAs.
  */
 public final class TrustManagers {
     private static @Nullable X509TrustManager systemTrustManager;

@@ -26,8 +26,8 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SecretsFileReader;
-import dev.hearth.preflight.FailureDiagnosis;
 import dev.hearth.preflight.LanScanner;
+import dev.hearth.preflight.PreflightFailureDiagnostics;
 import dev.hearth.preflight.SshPreflight;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.support.VerificationCache;
@@ -37,8 +37,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The ports that connect Hearth to a real or a simulated homelab. The two differ in nothing else. Only composition code
- * uses this interface; every other class receives the individual ports and use cases that it needs.
+ * The implementations of the port interfaces that connect Hearth to a real or a simulated homelab. All other code is
+ * the same for both. Only wiring code uses this interface; every other class receives the individual ports and use
+ * cases that it needs.
  */
 public interface Adapters extends AutoCloseable {
     /** Returns the use cases, wired to these adapters. */
@@ -48,7 +49,10 @@ public interface Adapters extends AutoCloseable {
 
     boolean isPractice();
 
-    /** Returns the clock that runs use. In Practice mode it is faster than the UI's clock. */
+    /**
+     * Returns the clock that the engine uses while it runs a plan. In Practice mode, which uses a simulated homelab, it
+     * is faster than real time.
+     */
     EngineClock engineClock();
 
     /** Returns the time of {@link #engineClock()}. */
@@ -80,7 +84,10 @@ public interface Adapters extends AutoCloseable {
         return clusters().folder(cluster).resolve("kubeconfig");
     }
 
-    /** Returns the downloads of a cluster. Checksums recorded on first use are stored with the cluster. */
+    /**
+     * Returns the repository that downloads and caches release files for a cluster. Checksums recorded on first use are
+     * stored with the cluster.
+     */
     ArtifactRepository artifacts(String cluster) throws ProblemException;
 
     VerificationCache verificationCache();
@@ -93,7 +100,7 @@ public interface Adapters extends AutoCloseable {
 
     RemoteHosts hosts();
 
-    /** Returns the access to the nodes that runs use. */
+    /** Returns the SSH connections and the locking that a run uses for the nodes. */
     NodeAccess nodeAccess();
 
     KubernetesApiFactory apis();
@@ -111,10 +118,10 @@ public interface Adapters extends AutoCloseable {
     }
 
     default FailureDiagnostics diagnosis() {
-        return new FailureDiagnosis(preflight());
+        return new PreflightFailureDiagnostics(preflight());
     }
 
-    /** Returns the size of new sealing keys, in bits. */
+    /** Returns the size of new Sealed Secrets keys, in bits. */
     default int sealingKeyBits() {
         return SealingKey.BITS;
     }

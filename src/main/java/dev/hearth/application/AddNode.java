@@ -8,17 +8,17 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.Preflight;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.health.JoinPreflight;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Adds a node to an existing cluster. Each method takes the spec that already includes the new node. */
 public class AddNode {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final Preflight preflight;
 
-    public AddNode(ClusterPorts ports, Preflight preflight) {
+    public AddNode(ClusterScopedAdapters ports, Preflight preflight) {
         this.ports = ports;
         this.preflight = preflight;
     }
@@ -53,19 +53,20 @@ public class AddNode {
     }
 
     /**
-     * Returns the plan. The Git repository is contacted only once. If it is unreachable, a dry run immediately finds
-     * the steps that it blocks, and the node does not have to wait for them.
+     * Returns the plan that adds the node. The Git repository is contacted once, up front. If it is unreachable, the
+     * steps that need it fail immediately in a dry run, so that they can be deferred and the node can join without
+     * them.
      *
-     * @see AddNodeReview
+     * @see AddNodeImpact
      */
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-        ExternalServices services = ports.externalServices(spec);
+        DnsGitAndRecoveryPorts services = ports.externalServices(spec);
         PlatformSpec platform = spec.platform();
-        ExternalServices checkedServices = platform == null
+        DnsGitAndRecoveryPorts checkedServices = platform == null
                 ? services
-                : new ExternalServices(
+                : new DnsGitAndRecoveryPorts(
                         services.dnsTests(),
-                        FailFastGitRemotes.wrapIfUnreadable(
+                        FailFastGitRemoteFactory.wrapIfUnreadable(
                                 services.git(),
                                 platform.git(),
                                 services.recoveryStorage().folder()),

@@ -9,15 +9,15 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.port.DownloadEstimate;
 import dev.hearth.provision.BootstrapPlanFactory;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.estimate.DownloadEstimator;
 import java.util.List;
 
 /** Builds a new cluster, or brings an existing one in line with its plan. */
 public class BuildCluster {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public BuildCluster(ClusterPorts ports) {
+    public BuildCluster(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 
@@ -26,7 +26,7 @@ public class BuildCluster {
         return plan(spec, ports.externalServices(spec));
     }
 
-    PreparedPlan plan(ClusterSpec spec, ExternalServices services) throws ProblemException, InterruptedException {
+    PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services) throws ProblemException, InterruptedException {
         Releases releases = ports.releasesForBuild(spec);
         return ports.prepareInstall(
                 spec,

@@ -13,22 +13,25 @@ import java.util.List;
 
 /** Checks the health of a cluster through the Kubernetes API and network probes. Changes nothing in the cluster. */
 public class CheckHealth {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
 
-    public CheckHealth(ClusterPorts ports, ClusterStore clusters) {
+    public CheckHealth(ClusterScopedAdapters ports, ClusterStore clusters) {
         this.ports = ports;
         this.clusters = clusters;
     }
 
-    /** Returns the current health, for callers that also run a dry run, which reports the causes. */
+    /**
+     * Returns the current health without reporting why a query failed. It is for callers that also perform a dry run,
+     * which reports the causes.
+     */
     public ClusterHealth check(ClusterSpec spec) throws ProblemException, InterruptedException {
         return newCheck(spec).checkLeniently();
     }
 
     /**
-     * Like {@link #check}, for callers that check nothing else. If a reachable cluster does not report its health, the
-     * cause is thrown as a problem.
+     * Like {@link #check}, but throws the cause as a problem if the cluster is reachable and its health cannot be
+     * queried. It is for callers that perform no dry run.
      */
     public ClusterHealth checkStrictly(ClusterSpec spec) throws ProblemException, InterruptedException {
         return newCheck(spec).check();

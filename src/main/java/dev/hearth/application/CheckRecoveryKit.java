@@ -20,17 +20,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that a recovery kit can be opened, and that it could restore the cluster. */
+/**
+ * Checks that a recovery kit, the encrypted backup of a cluster's keys and plan, can be opened and could restore the
+ * cluster.
+ */
 public class CheckRecoveryKit {
     /** The step of {@link #plan} that is satisfied if the kit could restore the cluster. */
     public static final StepId CHECK_STEP = RecoverySteps.CHECK;
 
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final RecoveryKitStore kits;
     private final SecretStore secrets;
     private final ClusterStore clusters;
 
-    public CheckRecoveryKit(ClusterPorts ports, RecoveryKitStore kits, SecretStore secrets, ClusterStore clusters) {
+    public CheckRecoveryKit(
+            ClusterScopedAdapters ports, RecoveryKitStore kits, SecretStore secrets, ClusterStore clusters) {
         this.ports = ports;
         this.kits = kits;
         this.secrets = secrets;
@@ -82,8 +86,9 @@ public class CheckRecoveryKit {
     }
 
     /**
-     * Like {@link #tryOpen}, but tolerates a missing passphrase if the spec adds no node to the stored plan. In that
-     * case the nodes take priority, and the kit's own step reports the passphrase if it needs it.
+     * Like {@link #tryOpen}, but tolerates a missing passphrase if the spec adds no node to the stored plan. Updating
+     * the nodes then matters more than the kit, and the step that writes the kit reports the missing passphrase if it
+     * needs one.
      */
     public Optional<Problem> tryOpenBeforeApply(ClusterSpec spec) throws InterruptedException {
         return findMissingPassphrase(spec).isPresent() && addsNoNodes(spec) ? Optional.empty() : tryOpen(spec);

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The suggestions that the user has declined for a cluster, stored as one ID per line. */
+/** The suggested replica increases that the user has declined for a cluster, stored as one ID per line. */
 record DeclinedSuggestions(Path file) {
     Set<String> readAll() throws ProblemException {
         try {

@@ -17,9 +17,9 @@ import java.util.Locale;
 
 /** Exports the plan of a new cluster as a Bash script that can be read and run without Hearth. */
 public class ExportScript {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public ExportScript(ClusterPorts ports) {
+    public ExportScript(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 

@@ -21,10 +21,10 @@ import java.util.Optional;
  * uses it to read the repository.
  */
 public final class FindDeployKey {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
 
-    public FindDeployKey(ClusterPorts ports, ClusterStore clusters) {
+    public FindDeployKey(ClusterScopedAdapters ports, ClusterStore clusters) {
         this.ports = ports;
         this.clusters = clusters;
     }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.application;
 
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.port.KubeconfigStore;
@@ -17,14 +17,14 @@ import java.util.List;
 
 /** Generates a plan from an existing cluster that Hearth did not create. Read-only. */
 public class ImportCluster {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final RemoteHosts hosts;
     private final KubernetesApiFactory apis;
     private final LocalNetwork network;
     private final KubeconfigStore kubeconfigs;
 
     public ImportCluster(
-            ClusterPorts ports,
+            ClusterScopedAdapters ports,
             RemoteHosts hosts,
             KubernetesApiFactory apis,
             LocalNetwork network,
@@ -49,9 +49,10 @@ public class ImportCluster {
     /**
      * Inspects the cluster and returns its plan.
      *
-     * @param seed the cluster name, the SSH login, and one of its servers as the only node
+     * @param seed a minimal draft with the cluster name, the SSH login, and one of the cluster's servers as the only
+     *     node
      */
-    public AdoptionResult discover(ClusterDraft seed) throws ProblemException, InterruptedException {
+    public ClusterImportResult discover(ClusterDraft seed) throws ProblemException, InterruptedException {
         Releases releases = ports.upstreamReleases(seed.name().strip());
         return ClusterDiscovery.discover(seed, ClusterDraftValidator.parseEntryNode(seed), releases.k3s(), hosts, apis);
     }

@@ -12,17 +12,17 @@ import java.util.Set;
 
 /** Suggests and pushes commits that raise replica counts from two to three once a cluster has three nodes. */
 public class IncreaseReplicas {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
 
-    public IncreaseReplicas(ClusterPorts ports, ClusterStore clusters) {
+    public IncreaseReplicas(ClusterScopedAdapters ports, ClusterStore clusters) {
         this.ports = ports;
         this.clusters = clusters;
     }
 
     /**
-     * Returns prepared commits for the user's files in the repository, and for Argo CD if the plan allows more
-     * replicas. Suggestions that the user declined are omitted. Read-only.
+     * Returns the suggested increases: line edits for the user's manifests in the Git repository, and high availability
+     * for Argo CD if the plan allows it. Suggestions that the user declined are omitted. Read-only.
      */
     public List<ReplicaIncrease> suggest(ClusterSpec spec) throws ProblemException, InterruptedException {
         Set<String> declined = declined(spec).readAll();

@@ -21,9 +21,9 @@ public class ManageSnapshots {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public ManageSnapshots(ClusterPorts ports) {
+    public ManageSnapshots(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 
@@ -52,7 +52,7 @@ public class ManageSnapshots {
      */
     public PreparedPlan planRestore(ClusterSpec spec, String snapshot) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
-        Preconditions.requireNone(findRestoreBlocker(spec));
+        PreconditionGuard.requireNone(findRestoreBlocker(spec));
         return ports.prepareMaintenance(
                 spec, SnapshotPlanFactory.restorePlan(spec, snapshot, stepPorts), OperationType.RESTORE);
     }

@@ -6,17 +6,17 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
-import dev.hearth.provision.removal.NodeInventory;
+import dev.hearth.provision.removal.PlanFileNodeList;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The node lists of a cluster's stored plan and of the user's plan file.
+ * Looks up and removes a node in both copies of a cluster's plan: the one that Hearth stores and the user's plan file.
  *
  * @param file the user's plan file, or empty if there is none
  */
 record PlanNodeInventory(PlanFileStore planFiles, ClusterStore clusters, Optional<Path> file, String cluster)
-        implements NodeInventory {
+        implements PlanFileNodeList {
     @Override
     public String location() {
         return file.map(Path::toString).orElse(cluster);

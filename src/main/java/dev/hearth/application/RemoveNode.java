@@ -3,7 +3,7 @@ package dev.hearth.application;
 
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -14,7 +14,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
-import dev.hearth.provision.removal.NodeRemoval;
+import dev.hearth.provision.removal.NodeRemovalRequest;
 import dev.hearth.provision.removal.RemovalPlanFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,11 +22,11 @@ import java.util.Optional;
 
 /** Removes a node from a cluster and from its plan. */
 public class RemoveNode {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final PlanFileStore planFiles;
     private final ClusterStore clusters;
 
-    public RemoveNode(ClusterPorts ports, PlanFileStore planFiles, ClusterStore clusters) {
+    public RemoveNode(ClusterScopedAdapters ports, PlanFileStore planFiles, ClusterStore clusters) {
         this.ports = ports;
         this.planFiles = planFiles;
         this.clusters = clusters;
@@ -57,10 +57,11 @@ public class RemoveNode {
      * @param acceptedRisks the losses that the user has accepted; a removal that would lose more is refused
      * @param planFile a plan file to remove the node from at the end, in addition to the locally stored plan
      */
-    public PreparedPlan plan(ClusterSpec spec, NodeSpec node, AcceptedRisks acceptedRisks, Optional<Path> planFile)
+    public PreparedPlan plan(
+            ClusterSpec spec, NodeSpec node, AcceptedRemovalRisks acceptedRisks, Optional<Path> planFile)
             throws ProblemException, InterruptedException {
-        NodeRemoval removal =
-                new NodeRemoval(node, acceptedRisks, new PlanNodeInventory(planFiles, clusters, planFile, spec.name()));
+        NodeRemovalRequest removal = new NodeRemovalRequest(
+                node, acceptedRisks, new PlanNodeInventory(planFiles, clusters, planFile, spec.name()));
         return ports.prepareMaintenance(
                 spec,
                 RemovalPlanFactory.removeNodePlan(spec, removal, ports.forVerifiedCluster(spec)),

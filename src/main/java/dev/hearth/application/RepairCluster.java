@@ -7,14 +7,14 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.provision.BootstrapPlanFactory;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.StepPorts;
 
 /** Corrects drift in an existing cluster and creates missing resources. Changes nothing if no cluster exists. */
 public class RepairCluster {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public RepairCluster(ClusterPorts ports) {
+    public RepairCluster(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 
@@ -22,7 +22,7 @@ public class RepairCluster {
         return plan(spec, ports.externalServices(spec));
     }
 
-    PreparedPlan plan(ClusterSpec spec, ExternalServices services) throws ProblemException, InterruptedException {
+    PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
         Releases releases = ports.releases(spec);
         return ports.prepareInstall(

@@ -7,14 +7,14 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import java.util.Optional;
 
 /** Repairs a cluster, adds a new Sealed Secrets key and writes that key to the recovery kit. */
 public class RotateSealingKey {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public RotateSealingKey(ClusterPorts ports) {
+    public RotateSealingKey(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 
@@ -24,12 +24,12 @@ public class RotateSealingKey {
     }
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-        Preconditions.requireNone(findBlocker(spec));
-        ExternalServices services = ports.externalServices(spec);
+        PreconditionGuard.requireNone(findBlocker(spec));
+        DnsGitAndRecoveryPorts services = ports.externalServices(spec);
         return new RepairCluster(ports)
                 .plan(
                         spec,
-                        new ExternalServices(
+                        new DnsGitAndRecoveryPorts(
                                 services.dnsTests(),
                                 services.git(),
                                 services.recoveryStorage().withNewKey()))

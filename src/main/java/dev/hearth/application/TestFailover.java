@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /** Moves the VIP to another server and measures how long the API server is unreachable. */
 public class TestFailover {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public TestFailover(ClusterPorts ports) {
+    public TestFailover(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 

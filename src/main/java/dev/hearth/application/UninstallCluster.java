@@ -16,11 +16,11 @@ import java.util.Optional;
 
 /** Removes k3s, and everything that Hearth wrote, from all nodes. */
 public class UninstallCluster {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
     private final KubeconfigStore kubeconfigs;
 
-    public UninstallCluster(ClusterPorts ports, ClusterStore clusters, KubeconfigStore kubeconfigs) {
+    public UninstallCluster(ClusterScopedAdapters ports, ClusterStore clusters, KubeconfigStore kubeconfigs) {
         this.ports = ports;
         this.clusters = clusters;
         this.kubeconfigs = kubeconfigs;
@@ -43,7 +43,7 @@ public class UninstallCluster {
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
-        Preconditions.requireNone(findBlocker(spec));
+        PreconditionGuard.requireNone(findBlocker(spec));
         WorkstationClusterState localState =
                 new WorkstationClusterState(clusters, kubeconfigs, ports.kubeconfig(spec.name()), spec.name());
         return ports.prepareMaintenance(

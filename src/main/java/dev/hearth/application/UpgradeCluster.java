@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 
 /** Upgrades k3s to the planned patch release: an etcd snapshot first, then one node at a time. */
 public class UpgradeCluster {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public UpgradeCluster(ClusterPorts ports) {
+    public UpgradeCluster(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 
@@ -45,7 +45,7 @@ public class UpgradeCluster {
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
-        Preconditions.requireNone(findBlocker(spec));
+        PreconditionGuard.requireNone(findBlocker(spec));
         PreparedPlan empty =
                 ports.prepareInstall(spec, ports.releases(spec), Plan.of(List.of(), true), OperationType.UPGRADE);
         AvailableUpgrade upgrade = empty.upgrade();

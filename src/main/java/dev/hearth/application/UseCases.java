@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.application;
 
-import dev.hearth.application.run.DurationHistory;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
+import dev.hearth.application.run.StepDurationLoader;
 import dev.hearth.port.GitRemoteFactory;
 
 /** Wires each use case to the adapters that it needs. Use cases hold no state, so creating one is cheap. */
 public class UseCases {
     private final Adapters adapters;
-    protected final ClusterPorts ports;
+    protected final ClusterScopedAdapters ports;
 
     public UseCases(Adapters adapters) {
         this.adapters = adapters;
-        this.ports = new ClusterPorts(adapters);
+        this.ports = new ClusterScopedAdapters(adapters);
     }
 
     public BuildCluster buildCluster() {
@@ -27,8 +27,8 @@ public class UseCases {
         return new ImportCluster(ports, adapters.hosts(), adapters.apis(), adapters.network(), adapters.kubeconfigs());
     }
 
-    public AccessCluster accessCluster() {
-        return new AccessCluster(ports, adapters.clusters(), adapters.kubeconfigs());
+    public ProvideClusterAccess accessCluster() {
+        return new ProvideClusterAccess(ports, adapters.clusters(), adapters.kubeconfigs());
     }
 
     public CheckHealth checkHealth() {
@@ -83,12 +83,12 @@ public class UseCases {
         return new FindDeployKey(ports, adapters.clusters());
     }
 
-    public ReplanOperation replanOperation() {
-        return new ReplanOperation(buildCluster(), repairCluster(), rotateSealingKey(), upgradeCluster());
+    public ReplanFailedRun replanOperation() {
+        return new ReplanFailedRun(buildCluster(), repairCluster(), rotateSealingKey(), upgradeCluster());
     }
 
-    public RunPlan runPlan() {
-        return new RunPlan(
+    public RunPreparedPlan runPlan() {
+        return new RunPreparedPlan(
                 adapters.engineClock(),
                 adapters.nodeAccess(),
                 adapters.journals(),
@@ -96,11 +96,14 @@ public class UseCases {
                 ports::pinReleases);
     }
 
-    public DurationHistory durationHistory() {
-        return new DurationHistory(adapters.journals(), adapters.clusters());
+    public StepDurationLoader durationHistory() {
+        return new StepDurationLoader(adapters.journals(), adapters.clusters());
     }
 
-    /** Returns Git access outside a run, where the stored plan tells which cluster may have the deploy key. */
+    /**
+     * Returns Git access for use outside a run. An existing deploy key is looked up in the cluster that the stored plan
+     * describes.
+     */
     public GitRemoteFactory gitRemotes() {
         return adapters.git(findDeployKey()::inStoredCluster);
     }

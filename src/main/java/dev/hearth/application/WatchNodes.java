@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 
 /** Watches the nodes of a built cluster through its VIP. */
 public class WatchNodes {
-    private final ClusterPorts ports;
+    private final ClusterScopedAdapters ports;
 
-    public WatchNodes(ClusterPorts ports) {
+    public WatchNodes(ClusterScopedAdapters ports) {
         this.ports = ports;
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
-import dev.hearth.adapter.desktop.CommandDesktopSession;
+import dev.hearth.adapter.desktop.CommandSleepAndNotificationService;
 import dev.hearth.adapter.storage.AppFolders;
 import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
@@ -10,8 +10,8 @@ import dev.hearth.cli.Terminal;
 import dev.hearth.cli.WindowRequest;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.DesktopSession;
 import dev.hearth.port.PreferencesStore;
+import dev.hearth.port.SleepAndNotificationService;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.window.AdaptersFactory;
 import dev.hearth.ui.window.HearthApplication;
@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 /** Wires the CLI and the window to the real adapters and to the simulator. */
 public final class ApplicationBootstrap {
     private final InternalErrorHandler errorHandler;
-    private final ProcessPreferences preferences;
+    private final ProcessWidePreferencesStore preferences;
 
-    private ApplicationBootstrap(InternalErrorHandler errorHandler, ProcessPreferences preferences) {
+    private ApplicationBootstrap(InternalErrorHandler errorHandler, ProcessWidePreferencesStore preferences) {
         this.errorHandler = errorHandler;
         this.preferences = preferences;
     }
@@ -49,7 +49,7 @@ public final class ApplicationBootstrap {
                         .printProblem(fault));
         Thread.setDefaultUncaughtExceptionHandler(errorHandler);
         try {
-            return new ApplicationBootstrap(errorHandler, new ProcessPreferences(folders)).execute(arguments);
+            return new ApplicationBootstrap(errorHandler, new ProcessWidePreferencesStore(folders)).execute(arguments);
         } catch (RuntimeException | Error e) {
             errorHandler.uncaughtException(Thread.currentThread(), e);
             return ExitCodes.FAILED;
@@ -145,8 +145,8 @@ public final class ApplicationBootstrap {
         }
 
         @Override
-        public DesktopSession desktop() {
-            return CommandDesktopSession.forCurrentOs();
+        public SleepAndNotificationService desktop() {
+            return CommandSleepAndNotificationService.forCurrentOs();
         }
 
         @Override

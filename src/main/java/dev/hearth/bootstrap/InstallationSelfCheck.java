@@ -135,8 +135,8 @@ final class InstallationSelfCheck {
     }
 
     /**
-     * Loads the classes that only real nodes need, so that the AOT cache includes them (installers/build). Querying the
-     * methods of a class links it.
+     * Loads the classes that only real nodes need, so that the JVM's ahead-of-time (AOT) cache includes them
+     * (installers/build). Querying the methods of a class links it.
      */
     private static String loadClasses(Path names) throws IOException {
         List<String> missing = new ArrayList<>();
@@ -149,8 +149,8 @@ final class InstallationSelfCheck {
             } catch (ClassNotFoundException e) {
                 missing.add(name);
             } catch (NoClassDefFoundError e) {
-                // A method refers to a part of the library that Hearth excludes. The class is already linked at this
-                // point.
+                // A method signature refers to library classes that Hearth does not ship. The class is already linked
+                // at this point.
             }
         }
         return missing.isEmpty() ? methods + " methods" : "missing: " + missing;
@@ -217,7 +217,7 @@ final class InstallationSelfCheck {
         }
     }
 
-    /** Uses the simulator in place of the real homelab too. */
+    /** Returns simulated adapters even where real ones are requested. */
     private record SimulatedAdaptersFactory() implements AdaptersFactory {
         @Override
         public PreferencesStore preferences() {

@@ -3,7 +3,7 @@ package dev.hearth.bootstrap;
 
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.domain.problem.StackTraceFingerprint;
 import dev.hearth.port.SecretStore;
 import dev.hearth.support.AtomicFile;
 import java.io.IOException;
@@ -66,13 +66,13 @@ final class InternalErrorHandler implements Thread.UncaughtExceptionHandler {
 
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
-        if (reportedCodes.add(StackTraceCode.of(thrown))) {
+        if (reportedCodes.add(StackTraceFingerprint.of(thrown))) {
             problemListener.accept(writeReport(thread.getName(), thrown));
         }
     }
 
     private Problem writeReport(String thread, Throwable thrown) {
-        String code = StackTraceCode.of(thrown);
+        String code = StackTraceFingerprint.of(thrown);
         String firstLine = Optional.ofNullable(thrown.getMessage())
                 .flatMap(message -> message.lines().findFirst())
                 .map(line -> ": " + line)
@@ -88,7 +88,7 @@ final class InternalErrorHandler implements Thread.UncaughtExceptionHandler {
             return Problem.blocking(
                     ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", summary, "path", file.toString()));
         } catch (IOException e) {
-            LOG.warn("no report of {} was saved: {}", code, e.toString());
+            LOG.warn("cannot save the report of internal error {}: {}", code, e.toString());
             return Problem.blocking(
                             ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", summary, "code", "unsaved"))
                     .withDetail(Objects.requireNonNullElse(e.getMessage(), e.toString()));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
-import dev.hearth.adapter.storage.CausesJson;
 import dev.hearth.adapter.storage.EventJson;
 import dev.hearth.adapter.storage.HealthJson;
+import dev.hearth.adapter.storage.LikelyCausesJson;
 import dev.hearth.adapter.storage.ReplicaIncreaseJson;
 import dev.hearth.cli.JsonFormat;
 import dev.hearth.domain.cluster.ClusterHealth;
@@ -38,7 +38,7 @@ public final class JacksonJsonFormat implements JsonFormat {
 
     @Override
     public String likelyCauses(Instant at, List<StepId> steps, List<Preflight.Finding> causes) {
-        return new CausesJson().toLine(at, steps, causes);
+        return new LikelyCausesJson().toLine(at, steps, causes);
     }
 
     @Override

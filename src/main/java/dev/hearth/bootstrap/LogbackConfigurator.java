@@ -19,8 +19,8 @@ import java.util.List;
  */
 public final class LogbackConfigurator extends ContextAwareBase implements Configurator {
     /**
-     * Hearth's node watch reports a lost API server connection itself, and v1alpha1 is the only version of
-     * SealedSecret.
+     * Loggers whose warnings are noise. One reports a lost API server connection, which Hearth's node watch reports
+     * itself. The other warns about alpha API versions, but v1alpha1 is the only version of SealedSecret.
      */
     private static final List<String> DISABLED_LOGGERS = List.of(
             "io.fabric8.kubernetes.client.informers", "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils");

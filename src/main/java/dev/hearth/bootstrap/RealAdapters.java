@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
-import dev.hearth.adapter.dns.DnsJavaNameServers;
-import dev.hearth.adapter.dns.DnsProviderApis;
+import dev.hearth.adapter.dns.DnsJavaLookup;
+import dev.hearth.adapter.dns.DnsProviderApiFactory;
 import dev.hearth.adapter.download.ArtifactCache;
-import dev.hearth.adapter.git.JGitRemotes;
+import dev.hearth.adapter.git.JGitRemoteFactory;
 import dev.hearth.adapter.keychain.SystemKeychain;
-import dev.hearth.adapter.kubernetes.Fabric8ClusterApis;
+import dev.hearth.adapter.kubernetes.Fabric8KubernetesApiFactory;
 import dev.hearth.adapter.network.IeeeMacVendors;
 import dev.hearth.adapter.network.WorkstationNetwork;
 import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
@@ -59,7 +59,7 @@ public final class RealAdapters implements Adapters {
     private final LazyRemoteHosts hosts;
     private final SharedNodeAccess nodeAccess;
     private final VerificationCache verificationCache;
-    private final Fabric8ClusterApis apis;
+    private final Fabric8KubernetesApiFactory apis;
     private final KubeconfigStore kubeconfigs;
 
     private final Lazy<RecoveryKitStore> recoveryKits;
@@ -70,7 +70,7 @@ public final class RealAdapters implements Adapters {
 
         this.folders = folders;
         this.verificationCache = FileVerificationCache.load(folders.state().resolve("known-sums"));
-        this.apis = new Fabric8ClusterApis(verificationCache);
+        this.apis = new Fabric8KubernetesApiFactory(verificationCache);
         this.clusters = new FolderClusterStore(folders.clusters());
         this.hosts = new LazyRemoteHosts(
                 new Lazy<>(() -> new JschRemoteHosts(secrets, folders.config().resolve("known_hosts"))));
@@ -154,7 +154,7 @@ public final class RealAdapters implements Adapters {
     public DnsCredentialTester dnsCredentialTests() {
         // Load the DNS libraries on first use, so that they do not delay the first window.
         return (request, listener) -> new DnsCredentialVerifier(
-                        new DnsProviderApis(), new DnsJavaNameServers(), clock(), Thread::sleep)
+                        new DnsProviderApiFactory(), new DnsJavaLookup(), clock(), Thread::sleep)
                 .test(request, listener);
     }
 
@@ -190,7 +190,8 @@ public final class RealAdapters implements Adapters {
 
     @Override
     public GitRemoteFactory git(DeployKeySource deployKeys) {
-        return (target, folder) -> new JGitRemotes(secrets, folders.config().resolve("known_hosts"), deployKeys::find)
+        return (target, folder) -> new JGitRemoteFactory(
+                        secrets, folders.config().resolve("known_hosts"), deployKeys::find)
                 .open(target, folder);
     }
 

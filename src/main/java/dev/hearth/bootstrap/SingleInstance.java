@@ -128,7 +128,7 @@ final class SingleInstance implements AutoCloseable {
         try (server) {
             Files.deleteIfExists(socket);
         } catch (IOException e) {
-            // The next launch treats the socket as left by a killed process.
+            // The socket file stays behind. The next launch removes it, as it does after a killed process.
             return;
         }
     }

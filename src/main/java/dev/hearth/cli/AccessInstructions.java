@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.application.AccessCluster;
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prints how to access a newly built cluster. It names the files that contain secrets, but never prints their contents.
  */
-record AccessInstructions(AccessCluster access, Terminal terminal) {
+record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
     void print(ClusterSpec spec) throws ProblemException {
         String name = spec.name();
         terminal.printMessage(

@@ -2,9 +2,9 @@
 package dev.hearth.cli;
 
 import dev.hearth.application.AddNode;
-import dev.hearth.application.AddNodeReview;
+import dev.hearth.application.AddNodeImpact;
 import dev.hearth.application.CheckRecoveryKit;
-import dev.hearth.application.DeferredSteps;
+import dev.hearth.application.DeferredGitSteps;
 import dev.hearth.application.IncreaseReplicas;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -56,13 +56,13 @@ final class AddNodeCommand extends Subcommand {
                 .filter(each -> each.name().equals(node.name))
                 .findFirst()
                 .orElseThrow();
-        Refusals refusals = new Refusals(terminal);
+        CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.requirePreflight(addNode.inspect(spec, newNode), spec);
         refusals.refuseIf(kit.tryOpenBeforeApply(spec));
 
         PreparedPlan prepared = addNode.plan(spec);
         PlanRunner.Result dryRun = runner.dryRun(prepared, entry -> {});
-        DeferredSteps deferred = DeferredSteps.of(dryRun.failures(), prepared.plan());
+        DeferredGitSteps deferred = DeferredGitSteps.of(dryRun.failures(), prepared.plan());
         boolean onlyDeferredStepsFailed = !deferred.steps().isEmpty()
                 && deferred.steps().equals(dryRun.failures().keySet());
         if (dryRun.outcome() == RunEvent.Outcome.CANCELLED
@@ -73,7 +73,7 @@ final class AddNodeCommand extends Subcommand {
                 .map(NodeSpec::name)
                 .filter(name -> !name.equals(node.name))
                 .toList();
-        checkEffects(new AddNodeReview(existingNodes, dryRun.changes()), terminal);
+        checkEffects(new AddNodeImpact(existingNodes, dryRun.changes()), terminal);
         if (onlyDeferredStepsFailed) {
             terminal.printMessage("growth.later", Map.of());
         }
@@ -99,14 +99,14 @@ final class AddNodeCommand extends Subcommand {
         runner.configure(changes, spec);
         PlatformSpec platform = spec.platform();
         if (platform != null) {
-            // A node can join without the repository.
+            // Ignore an untrusted Git host, because a node can join without the Git repository.
             var _ = hostKeys.trust(platform.git());
         }
         return spec;
     }
 
     /** Prints the effects on the existing nodes, and refuses those that are not allowed. */
-    private void checkEffects(AddNodeReview review, Terminal terminal) throws CommandAbortedException {
+    private void checkEffects(AddNodeImpact review, Terminal terminal) throws CommandAbortedException {
         terminal.printMessage(
                 "cli.add.others",
                 Map.of(
@@ -117,7 +117,7 @@ final class AddNodeCommand extends Subcommand {
         if (!review.restartedWorkloads().isEmpty()) {
             terminal.printMessage("cli.add.everywhere", Map.of("objects", review.restartedWorkloads()));
         }
-        Refusals refusals = new Refusals(terminal);
+        CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.refuseIf(review.findBlocker());
         List<PlannedChange> firewallChanges = review.firewallChanges();
         if (!firewallChanges.isEmpty()) {

@@ -2,9 +2,9 @@
 package dev.hearth.cli;
 
 import dev.hearth.application.ImportCluster;
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.problem.Problem;
@@ -105,7 +105,7 @@ final class AdoptCommand extends Subcommand {
         if (!plans.hostKeys(hostKeyOptions).trust(server)) {
             return ExitCodes.FAILED;
         }
-        AdoptionResult adoption = importCluster.discover(initialDraft);
+        ClusterImportResult adoption = importCluster.discover(initialDraft);
         plans.files().write(adoption.draft(), target);
         terminal.printMessage(
                 adoption.isCreatedByHearth() ? "cli.adopt.own" : "cli.adopt.written",

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.application.AccessCluster;
 import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
@@ -27,11 +27,11 @@ final class ApplyCommand extends Subcommand {
             Terminal terminal,
             PlanApplier applier,
             CheckRecoveryKit kit,
-            AccessCluster access)
+            ProvideClusterAccess access)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.PLATFORM);
         ClusterDraft draft = plans.readDraft(input);
-        new Refusals(terminal).refuseIf(kit.tryOpenBeforeApply(spec));
+        new CommandPreconditions(terminal).refuseIf(kit.tryOpenBeforeApply(spec));
         runner.configure(changes, spec);
         runner.setPlanUpdate(new StoredPlanUpdate(plans.clusters(), draft));
         int exitCode = applier.apply(spec);

@@ -75,7 +75,8 @@ record CliSecrets(SecretStore store, SecretsFileReader files, Keychain keychain,
     void updateKeychain(ClusterSpec spec, ClusterDraft plan) throws InterruptedException {
         Map<SecretRef, Secret> provided = new HashMap<>(store.snapshot());
         if (spec.platform() == null) {
-            // No recovery kit has verified the passphrase, and a later kit would be encrypted with it.
+            // Do not store the passphrase. Without the platform, no recovery kit has verified it, and a later kit would
+            // be encrypted with a possibly mistyped value.
             provided.remove(SecretRef.recoveryPassphrase());
         }
         try {

@@ -29,7 +29,7 @@ final class DriftPrinter implements Consumer<JournalEntry> {
     public void accept(JournalEntry entry) {
         switch (entry.event()) {
             case RunEvent.StepSatisfied satisfied -> {
-                // These are counted per component at the end.
+                // Steps that are in sync are not listed. They are counted per component at the end.
             }
             case RunEvent.StepFailed failed
             when UNREACHABLE_CODES.contains(failed.problem().code()) -> {

@@ -7,7 +7,7 @@ import dev.hearth.domain.problem.ProblemException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code hearth failover-test}, also released as {@code hearth drill}: tests the failover of the VIP. */
+/** {@code hearth failover-test} (alias {@code hearth drill}): tests the failover of the VIP. */
 @Command(
         name = "failover-test",
         mixinStandardHelpOptions = true,
@@ -24,7 +24,7 @@ final class FailoverTestCommand extends Subcommand {
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
-        new Refusals(terminal).refuseIf(testFailover.findBlocker(spec));
+        new CommandPreconditions(terminal).refuseIf(testFailover.findBlocker(spec));
         return runner.execute(testFailover.plan(spec));
     }
 }

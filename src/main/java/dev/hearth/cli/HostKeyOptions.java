@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
 /**
- * Options that trust host keys without a prompt. A changed key is trusted only if its fingerprint is given, because an
- * arbitrary key has not been verified.
+ * Options that trust host keys without a prompt. A changed key is trusted only if its fingerprint is given, because
+ * otherwise any key that the host presents would be accepted unverified.
  */
 final class HostKeyOptions {
     @Option(

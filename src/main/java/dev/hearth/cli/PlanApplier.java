@@ -42,7 +42,7 @@ record PlanApplier(
                 return ExitCodes.OK;
             }
         }
-        new Refusals(terminal).requirePreflight(preflight.inspect(spec), spec);
+        new CommandPreconditions(terminal).requirePreflight(preflight.inspect(spec), spec);
         return runner.execute(buildCluster.plan(spec));
     }
 

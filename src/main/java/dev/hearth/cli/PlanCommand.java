@@ -3,8 +3,8 @@ package dev.hearth.cli;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.AcmeRateLimitText;
@@ -27,10 +27,10 @@ final class PlanCommand extends Subcommand {
     int run(PlanLoader plans, PlanRunner runner, Terminal terminal, BuildCluster buildCluster)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN);
-        AtomicReference<Optional<Message>> certificate = new AtomicReference<>(Optional.empty());
+        AtomicReference<Optional<LocalizableMessage>> certificate = new AtomicReference<>(Optional.empty());
         PlanRunner.Result result = runner.dryRun(buildCluster.plan(spec), entry -> {
             if (entry.event() instanceof RunEvent.StepSatisfied satisfied
-                    && satisfied.step().value().equals(StepNames.CERTIFICATE)) {
+                    && satisfied.step().value().equals(WellKnownStepIds.CERTIFICATE)) {
                 certificate.set(Optional.of(satisfied.evidence().message()));
             }
         });

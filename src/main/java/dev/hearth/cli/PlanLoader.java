@@ -37,7 +37,7 @@ record PlanLoader(
         RECOVERY_KIT,
         /** All secrets that the plan refers to, for a read-only command. */
         DRY_RUN,
-        /** All secrets that the plan refers to. */
+        /** All secrets that the plan refers to, for a command that changes the cluster. */
         PLATFORM;
 
         /** Returns whether the command accesses the Git repository. */

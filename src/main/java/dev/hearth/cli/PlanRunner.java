@@ -3,7 +3,7 @@ package dev.hearth.cli;
 
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -48,12 +48,12 @@ final class PlanRunner {
     private boolean diagnosisEnabled = true;
     private Optional<StoredPlanUpdate> planUpdate = Optional.empty();
 
-    private final RunPlan runPlan;
+    private final RunPreparedPlan runPlan;
     private final FailureDiagnostics diagnostics;
     private final InstantSource clock;
     private final Terminal terminal;
 
-    PlanRunner(RunPlan runPlan, FailureDiagnostics diagnostics, InstantSource clock, Terminal terminal) {
+    PlanRunner(RunPreparedPlan runPlan, FailureDiagnostics diagnostics, InstantSource clock, Terminal terminal) {
         this.runPlan = runPlan;
         this.diagnostics = diagnostics;
         this.clock = clock;
@@ -128,7 +128,10 @@ final class PlanRunner {
         return execute(prepared, entry -> {}).exitCode();
     }
 
-    /** Runs a maintenance operation or its dry run. A refusal by one of its steps has an exit code of its own. */
+    /**
+     * Runs a maintenance operation or its dry run. If a step refuses the operation before any change, the exit code is
+     * {@link ExitCodes#FINDINGS} instead of {@link ExitCodes#FAILED}.
+     */
     int runMaintenance(PreparedPlan prepared, boolean dryRun, Consumer<JournalEntry> observer)
             throws ProblemException, InterruptedException {
         Result result = dryRun ? dryRun(prepared, observer) : execute(prepared, observer);

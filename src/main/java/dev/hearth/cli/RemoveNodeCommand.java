@@ -3,7 +3,7 @@ package dev.hearth.cli;
 
 import dev.hearth.application.RemoveNode;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.StepFact;
@@ -54,7 +54,7 @@ final class RemoveNodeCommand extends Subcommand {
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
-        Refusals refusals = new Refusals(terminal);
+        CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.refuseIf(removeNode.findBlocker(spec, name));
         refusals.requireConfirmation(confirm, name, dryRun);
         refusals.refuseIfAny(removeNode.validateRemainingPlan(plans.readDraft(input), name));
@@ -63,8 +63,8 @@ final class RemoveNodeCommand extends Subcommand {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        PreparedPlan prepared =
-                removeNode.plan(spec, node, new AcceptedRisks(acceptQuorum, acceptVolumes), Optional.of(input.file()));
+        PreparedPlan prepared = removeNode.plan(
+                spec, node, new AcceptedRemovalRisks(acceptQuorum, acceptVolumes), Optional.of(input.file()));
         AtomicBoolean mayRejoin = new AtomicBoolean();
         int exitCode = runner.runMaintenance(prepared, dryRun, entry -> {
             if (entry.event() instanceof RunEvent.StepSatisfied step

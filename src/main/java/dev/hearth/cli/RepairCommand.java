@@ -45,7 +45,7 @@ final class RepairCommand extends Subcommand {
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec =
                 plans.load(input, dryRun ? PlanLoader.RequiredSecrets.DRY_RUN : PlanLoader.RequiredSecrets.PLATFORM);
-        Refusals refusals = new Refusals(terminal);
+        CommandPreconditions refusals = new CommandPreconditions(terminal);
         if (!dryRun) {
             refusals.refuseIf(kit.tryOpenBeforeApply(spec));
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.JournalEntry;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** Collects the drift that a run found and whether it was repaired. */
 final class RepairReport implements Consumer<JournalEntry> {
     /** The reason why each step applied a change. */
-    private final Map<String, Message> reasonsByStep = new LinkedHashMap<>();
+    private final Map<String, LocalizableMessage> reasonsByStep = new LinkedHashMap<>();
 
     private final Set<String> repairedSteps = new HashSet<>();
     /** User-owned files in Git that are older than the planned versions. */

@@ -18,8 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code hearth replicas}, also released as {@code hearth copies}: shows, pushes or declines the prepared commits that
- * increase replica counts to three.
+ * {@code hearth replicas} (alias {@code hearth copies}): shows, pushes or declines suggested commits that increase
+ * replica counts to three.
  */
 @Command(
         name = "replicas",

@@ -6,7 +6,7 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
@@ -103,7 +103,7 @@ final class SecretPrompter {
      * Prompts for the recovery kit's passphrase. A new passphrase is entered twice, because a typo would go unnoticed
      * here and make the kit impossible to open later.
      */
-    void promptForRecoveryKit(RecoverySpec recovery, boolean isNewPassphrase) {
+    void promptForRecoveryKit(RecoveryKitSpec recovery, boolean isNewPassphrase) {
         if (recovery.restore() != null) {
             promptIfMissing(SecretRef.restorePassphrase());
         }

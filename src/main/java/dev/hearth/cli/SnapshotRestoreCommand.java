@@ -37,7 +37,7 @@ final class SnapshotRestoreCommand extends Subcommand {
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
-        new Refusals(terminal).requireConfirmation(confirm, spec.name(), dryRun);
+        new CommandPreconditions(terminal).requireConfirmation(confirm, spec.name(), dryRun);
         return runner.runMaintenance(snapshots.planRestore(spec, name), dryRun);
     }
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.application.AccessCluster;
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.CheckHealth;
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.application.UpgradeCluster;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterHealth;
@@ -42,7 +42,7 @@ final class StatusCommand extends Subcommand {
             CheckHealth checkHealth,
             BuildCluster buildCluster,
             UpgradeCluster upgrade,
-            AccessCluster access)
+            ProvideClusterAccess access)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec =
                 steps ? plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN) : loadForApiAccess(plans, access);
@@ -55,7 +55,8 @@ final class StatusCommand extends Subcommand {
             terminal.printLine("");
         }
 
-        // The health comes first, because probing every step takes longer. An offline node is not a failure.
+        // Print the health first, because probing every step for drift takes longer. An offline node does not make the
+        // command fail.
         Optional<StatusReport> drift = Optional.empty();
         if (steps) {
             if (!terminal.isJson()) {
@@ -82,7 +83,7 @@ final class StatusCommand extends Subcommand {
     }
 
     /** Loads the plan. SSH credentials are needed only if the kubeconfig has to be fetched from a server. */
-    private ClusterSpec loadForApiAccess(PlanLoader plans, AccessCluster access)
+    private ClusterSpec loadForApiAccess(PlanLoader plans, ProvideClusterAccess access)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.loadWithoutPrompting(input, plans.files().read(input.file()));
         if (!access.hasValidKubeconfig(spec.name())) {

@@ -23,7 +23,10 @@ final class StatusReport implements Consumer<JournalEntry> {
     private final List<StepInfo> steps;
     private final Set<StepId> preparatorySteps;
     private final Set<StepId> satisfiedSteps = new HashSet<>();
-    /** Steps whose result is missing only on this workstation. */
+    /**
+     * Preparatory steps, such as downloads, whose result is missing only on this workstation. They do not indicate
+     * drift in the cluster.
+     */
     private final Set<StepId> missingLocally = new HashSet<>();
 
     StatusReport(Plan plan) {

@@ -23,7 +23,9 @@ final class StoredPlanUpdate implements Consumer<JournalEntry> {
     private volatile Optional<ClusterDraft> previous;
     private volatile boolean changedCluster;
 
-    /** Reverts other writes that accompanied the update. */
+    /**
+     * Reverts other writes that were made together with the stored plan, such as a node added to the user's plan file.
+     */
     @FunctionalInterface
     interface Undo {
         void run() throws ProblemException;

@@ -76,7 +76,10 @@ public final class Terminal {
         messages.flush();
     }
 
-    /** Prints the remediations that the plan can request, with the lines that each would run or write. */
+    /**
+     * Prints the automatic fixes that the user can enable in the plan file, with the commands that each would run or
+     * the lines that it would write.
+     */
     void printRemediations(List<Preflight.RemediationOffer> offers) {
         for (Preflight.RemediationOffer offer : offers) {
             printMessage("cli.mend", Map.of("id", offer.id(), "node", offer.node()));

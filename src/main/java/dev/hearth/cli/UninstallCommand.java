@@ -35,7 +35,7 @@ final class UninstallCommand extends Subcommand {
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
-        Refusals refusals = new Refusals(terminal);
+        CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.refuseIf(uninstall.findBlocker(spec));
         refusals.requireConfirmation(confirm, spec.name(), dryRun);
         Optional<Path> merged = uninstall.findMergedKubeconfig(spec.name());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.i18n;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes in advance what a run will request from the certificate issuer, because used rate limit quota cannot be
- * recovered.
+ * Describes which certificates a run will request from the ACME server. This is shown before the run, because requests
+ * count against a rate limit and cannot be undone.
  */
 public final class AcmeRateLimitText {
 
@@ -24,7 +24,7 @@ public final class AcmeRateLimitText {
      * @param existingCertificate the evidence of an existing certificate that will be kept; empty if there is none or
      *     it is not known yet
      */
-    public static String of(PlatformSpec platform, Optional<Message> existingCertificate, Texts texts) {
+    public static String of(PlatformSpec platform, Optional<LocalizableMessage> existingCertificate, Texts texts) {
         if (!(platform.certificates() instanceof CertificateSource.Acme acme)) {
             return texts.get("budget.own");
         }

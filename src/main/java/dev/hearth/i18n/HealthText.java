@@ -115,7 +115,10 @@ public final class HealthText {
         return texts.get("health." + health.level(inSync).name().toLowerCase(Locale.ROOT));
     }
 
-    /** Works like {@link #level} for a cluster that was checked for health but not for drift. */
+    /**
+     * Works like {@link #level}, for a cluster whose health was checked but whose configuration was not compared with
+     * the plan.
+     */
     public static String levelIgnoringDrift(ClusterHealth health, Texts texts) {
         boolean partial = health.level(true) == ClusterHealth.Level.HEALTHY
                 && health.components().stream()

@@ -14,20 +14,20 @@ import java.util.stream.Stream;
  * The localized texts of a problem.
  *
  * @param title a short summary
- * @param found what was found
- * @param detail the raw upstream message; empty if there is none or if another part already includes it
- * @param required what is required instead; empty if the problem has no such text
- * @param why why it matters; empty if the problem has no such text
- * @param fix what to do
+ * @param found a description of the observed state or failure
+ * @param detail the raw upstream message; empty if there is none or if another of these texts already includes it
+ * @param required the state that is required instead; empty if the problem has no such text
+ * @param why why the problem matters; empty if the problem has no such text
+ * @param fix the action that the user should take
  */
 public record ProblemText(String title, String found, String detail, String required, String why, String fix) {
     private static final Set<String> OPTIONAL_PARTS = Set.of("required", "why");
 
     /**
-     * Renders a problem. Each part may have a variant for the {@code code} argument, such as
-     * {@code problem.address-conflict.found.outside-subnet}, or else for the severity, such as
+     * Renders a problem. Each text may have a variant for the problem's {@code code} argument, such as
+     * {@code problem.address-conflict.found.outside-subnet}, or else for its severity, such as
      * {@code problem.preflight-reboot.fix.info}. An argument of the form {@code @key} or {@code @key:name} is replaced
-     * by that text, so {@code @owner.node:node1} becomes "node node1".
+     * by the text with that key, so {@code @owner.node:node1} becomes "node node1".
      */
     public static ProblemText of(Problem problem, Texts texts) {
         Map<String, String> values = new TreeMap<>(problem.args());
@@ -49,7 +49,7 @@ public record ProblemText(String title, String found, String detail, String requ
                 render("fix", problem, values, texts));
     }
 
-    /** Returns all parts on separate lines, for pasting into a search engine or a bug report. */
+    /** Returns all texts on separate lines, for pasting into a search engine or a bug report. */
     public String toPlainText(Texts texts) {
         String expected = required.isEmpty() ? "" : texts.get("problem.required", Map.of("required", required));
         return join("\n", title, found, detail, expected, why, fix);

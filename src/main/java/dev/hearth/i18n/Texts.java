@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.i18n;
 
-import dev.hearth.domain.message.Message;
-import dev.hearth.domain.message.Placeholders;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.PlaceholderFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,8 +39,8 @@ public final class Texts {
     }
 
     /**
-     * Returns a copy that transforms every text, for pseudo-localization. Any text on screen that is not transformed is
-     * not from a bundle.
+     * Returns a copy that transforms every text, for pseudo-localization. A text that appears on screen untransformed
+     * is hard-coded rather than taken from a bundle.
      */
     public Texts withTransform(UnaryOperator<String> newTransform) {
         return new Texts(bundles, newTransform);
@@ -53,7 +53,8 @@ public final class Texts {
      */
     public String get(String key) {
         return find(key)
-                .orElseThrow(() -> new MissingResourceException("no text for " + key, Texts.class.getName(), key));
+                .orElseThrow(
+                        () -> new MissingResourceException("Missing text for key " + key, Texts.class.getName(), key));
     }
 
     /**
@@ -61,11 +62,11 @@ public final class Texts {
      * mistake is visible.
      */
     public String get(String key, Map<String, String> values) {
-        return Placeholders.fill(get(key), values);
+        return PlaceholderFormatter.fill(get(key), values);
     }
 
     /** Renders a message in this language. */
-    public String get(Message message) {
+    public String get(LocalizableMessage message) {
         return message.render(this::get);
     }
 

@@ -71,8 +71,8 @@ public final class ArgoCdManifests {
                 YamlDocuments.mappingAt(object, "metadata").put("namespace", NAMESPACE);
             }
             switch (String.valueOf(YamlDocuments.mappingAt(object, "metadata").get("name"))) {
-                // Traefik terminates TLS. Otherwise argocd-server would redirect Traefik's HTTP requests to HTTPS in an
-                // endless loop.
+                // Disable TLS in argocd-server, because Traefik terminates it. Otherwise argocd-server would redirect
+                // Traefik's HTTP requests to HTTPS in an endless loop.
                 case "argocd-cmd-params-cm" ->
                     YamlDocuments.mappingAt(object, "data").put("server.insecure", "true");
                 case "argocd-ssh-known-hosts-cm" ->
@@ -90,7 +90,10 @@ public final class ArgoCdManifests {
         return List.copyOf(manifests);
     }
 
-    /** Returns the ConfigMap with only Hearth's entry, so that applying it preserves the user's other hosts. */
+    /**
+     * Returns the ConfigMap of trusted Git host certificates. It contains only Hearth's entry, so that applying it
+     * preserves the entries that the user added.
+     */
     private static Optional<KubernetesManifest> tlsCertsConfigMap(GitTarget target) {
         return target instanceof GitTarget.Https https && https.ca() != null
                 ? Optional.of(YamlDocuments.toManifest(CustomResources.orderedMap(

@@ -21,8 +21,8 @@ public final class CertManagerManifests {
     /** The certificate that Traefik serves. */
     public static final ObjectRef WILDCARD = certificateRef("wildcard");
     /**
-     * Tests issuance against the staging server, where it does not count against production rate limits. It is never
-     * served.
+     * A certificate that tests issuance against the ACME staging server, so that the test does not count against
+     * production rate limits. Traefik never serves it.
      */
     public static final ObjectRef STAGING = certificateRef("wildcard-staging");
 
@@ -35,20 +35,24 @@ public final class CertManagerManifests {
     public static final String ANNOTATION_PREFIX = "cert-manager.io/";
 
     public static final String ISSUER_NAME = ANNOTATION_PREFIX + "issuer-name";
-    /** The annotation on the staging certificate that records which solver configuration it has verified. */
+    /**
+     * The annotation on the staging certificate that records which DNS-01 solver configuration the certificate was
+     * issued with.
+     */
     public static final String SOLVER_ANNOTATION = "hearth.dev/way";
 
     private static final String RESOLVERS_FLAG = "--dns01-recursive-nameservers";
     /**
-     * The resolvers for finding a zone and its name servers, which are then queried for the challenge record. With
-     * split-horizon DNS the cluster's own resolver would never find them. The next resolver is tried if one does not
-     * respond, because a router may block external DNS (docs/facts.md, cert-manager: name servers).
+     * The DNS resolvers through which cert-manager finds a zone and its name servers, which it then queries for the
+     * challenge record. Public resolvers come first, because with split-horizon DNS the cluster's own resolver would
+     * never find those servers. If a resolver does not respond, the next one is tried, because a router may block
+     * external DNS (docs/facts.md, cert-manager: name servers).
      */
     private static final String PUBLIC_RESOLVERS_FIRST =
             RESOLVERS_FLAG + "=1.1.1.1:53,8.8.8.8:53,kube-dns.kube-system:53";
 
     /**
-     * The key usages for a private CA, which signs whatever is requested. ACME servers choose the usages themselves
+     * The key usages to request from a private CA, which adds none by itself. ACME servers choose the usages themselves
      * (docs/facts.md, cert-manager: usages).
      */
     private static final List<String> USAGES = List.of("digital signature", "key encipherment", "server auth");
@@ -92,8 +96,9 @@ public final class CertManagerManifests {
     }
 
     /**
-     * Returns the certificate's names. A wildcard does not cover the domain itself. With a private CA each host is also
-     * listed, because home.arpa is a public suffix and Chrome, Edge and Brave reject a wildcard directly under one.
+     * Returns the certificate's DNS names. The domain is listed next to the wildcard, which does not cover it. With a
+     * private CA each host is also listed, because home.arpa is a public suffix, and Chrome, Edge and Brave reject a
+     * wildcard directly under a public suffix.
      */
     private static List<String> dnsNames(PlatformSpec platform) {
         List<String> names = new ArrayList<>(List.of(platform.wildcard(), platform.domain()));
@@ -113,9 +118,9 @@ public final class CertManagerManifests {
     }
 
     /**
-     * Returns the staging certificate, which covers only the wildcard. The domain itself is validated by the same
-     * record, and cert-manager processes challenges for one record serially (its documentation, Challenge Scheduling),
-     * each taking a minute or more.
+     * Returns the staging certificate, which covers only the wildcard. Adding the domain itself would test nothing new,
+     * because it is validated through the same DNS record. It would also take longer: cert-manager processes the
+     * challenges for one record serially (its documentation, Challenge Scheduling), and each takes a minute or more.
      *
      * @param solverIdentity identifies the solver configuration under test; a different one must be verified again
      */
@@ -126,7 +131,7 @@ public final class CertManagerManifests {
         return List.of(TraefikManifests.namespace(), YamlDocuments.toManifest(certificate));
     }
 
-    /** Sets no duration, because ACME servers choose it themselves. */
+    /** Builds the spec of a Certificate. It sets no duration, because ACME servers choose the duration themselves. */
     private static Map<String, Object> certificateSpec(String secret, ObjectRef issuer, List<String> names) {
         return CustomResources.orderedMap(
                 "secretName", secret, "dnsNames", names, "issuerRef", issuerRef(issuer.name()));

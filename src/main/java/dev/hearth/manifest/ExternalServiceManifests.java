@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Publishes an external service as a Service without a selector plus an EndpointSlice. ExternalName is not used,
- * because Traefik accepts it only with an overly permissive flag (docs/facts.md, Traefik: external services).
+ * Publishes a device outside the cluster, such as a NAS, through Traefik. The device is represented by a Service
+ * without a selector plus an EndpointSlice. ExternalName is not used, because Traefik accepts it only with an overly
+ * permissive flag (docs/facts.md, Traefik: external services).
  */
 final class ExternalServiceManifests {
     private static final String NAME_PREFIX = "outside-";
@@ -59,7 +60,8 @@ final class ExternalServiceManifests {
                 .build()));
         Map<String, Object> backend = CustomResources.orderedMap("name", name, "port", service.port());
         if (service.tls()) {
-            // Home devices use self-signed certificates, and the traffic stays on the LAN.
+            // Skip certificate verification, because home devices use self-signed certificates and the traffic stays on
+            // the LAN.
             manifests.add(CustomResources.create(
                     new ObjectRef(TraefikRoutes.API, "ServersTransport", TraefikManifests.NAMESPACE, name),
                     CustomResources.orderedMap("insecureSkipVerify", true)));

@@ -29,8 +29,8 @@ public record GitOpsLayout(String url, String branch, List<Component> components
 
     private static final String APPLICATIONS_DIR = "apps/manifests";
     /**
-     * Server-side apply, which Hearth also uses, takes over fields without conflicts and handles CRDs that exceed the
-     * annotation size limit.
+     * Argo CD is configured for server-side apply, which Hearth also uses. It takes over Hearth's fields without
+     * conflicts and can apply CRDs that exceed the annotation size limit of client-side apply.
      */
     private static final List<String> SYNC_OPTIONS =
             List.of("ServerSideApply=true", "SkipDryRunOnMissingResource=true");
@@ -137,7 +137,8 @@ public record GitOpsLayout(String url, String branch, List<Component> components
     /**
      * Builds an Application.
      *
-     * @param wave documents the order for readers but does not gate anything by itself (docs/facts.md, Argo CD: waves)
+     * @param wave the sync wave; it documents the install order for readers but does not by itself make one Application
+     *     wait for another (docs/facts.md, Argo CD: waves)
      */
     private KubernetesManifest application(String name, String namespace, String path, int wave, boolean autoSync) {
         Map<String, Object> sync = CustomResources.orderedMap("syncOptions", SYNC_OPTIONS);

@@ -32,9 +32,9 @@ public final class MetalLbManifests {
     }
 
     /**
-     * Returns a pool that reserves Traefik's IP, a pool for any remaining IPs, and an L2Advertisement for both. The
-     * annotation alone would not reserve the IP, because a Service created earlier could take it (docs/facts.md,
-     * MetalLB: pools).
+     * Returns a pool that reserves Traefik's IP, a pool for any remaining IPs, and an L2Advertisement for both.
+     * Requesting the IP with {@link #ADDRESS_ANNOTATION} alone would not reserve it, because a Service created earlier
+     * could take it (docs/facts.md, MetalLB: pools).
      */
     public static List<KubernetesManifest> pools(AddressPlan plan) {
         List<KubernetesManifest> manifests = new ArrayList<>();

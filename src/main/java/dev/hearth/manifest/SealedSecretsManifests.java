@@ -25,7 +25,10 @@ public final class SealedSecretsManifests {
 
     public static final ObjectRef CONTROLLER =
             new ObjectRef("apps/v1", "Deployment", NAMESPACE, "sealed-secrets-controller");
-    /** Otherwise the controller generates a new key every 30 days, which would not be in any recovery kit. */
+    /**
+     * Disables automatic key renewal. Otherwise the controller generates a new key every 30 days, which would be
+     * missing from the recovery kit, Hearth's encrypted backup of the keys.
+     */
     private static final List<String> DISABLE_KEY_RENEWAL = List.of("--key-renew-period=0");
 
     private static final int FINGERPRINT_PREFIX_LENGTH = 8;
@@ -48,9 +51,9 @@ public final class SealedSecretsManifests {
     }
 
     /**
-     * Returns the Secret for a key from a recovery kit. It keeps its name, under which it may have been deactivated,
-     * unless that name could belong to another object. Nothing else from the kit reaches the cluster, because the kit
-     * may be untrusted.
+     * Returns the Secret for a key from a recovery kit. The Secret keeps its original name, because the user may have
+     * deactivated the key under that name, unless the name could belong to an unrelated object. Nothing else from the
+     * kit's Secret is copied, because the kit may come from an untrusted source.
      */
     public static KubernetesManifest restoredKeySecret(ObjectRef original, SealingKey key) {
         return IS_KEY_NAME.test(original.name()) ? keySecret(original.name(), key) : key(key);

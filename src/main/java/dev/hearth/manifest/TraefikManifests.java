@@ -27,8 +27,8 @@ public final class TraefikManifests {
     private TraefikManifests() {}
 
     /**
-     * Returns the namespace. The first step that needs it creates it, because the certificate exists before Traefik
-     * does.
+     * Returns Traefik's namespace. Whichever step needs it first creates it, because the certificate is created in it
+     * before Traefik is installed.
      */
     public static KubernetesManifest namespace() {
         return KubernetesYaml.toManifest(new NamespaceBuilder()
@@ -59,7 +59,10 @@ public final class TraefikManifests {
         return TraefikWorkload.manifests(plan.traefik(), Math.min(nodes, 2), image, release.version());
     }
 
-    /** Returns the default TLSStore, the middlewares, the dashboard route and the routes to external services. */
+    /**
+     * Returns the default TLSStore, the middlewares, the dashboard route and the routes to the plan's devices outside
+     * the cluster.
+     */
     public static List<KubernetesManifest> routes(PlatformSpec spec) {
         List<KubernetesManifest> manifests = new ArrayList<>();
         manifests.add(CustomResources.create(

@@ -12,7 +12,7 @@ import java.util.Map;
  * used only within its namespace, so each namespace with a route has its own copies.
  */
 public final class TraefikRoutes {
-    /** The name of the chain of both middlewares. */
+    /** The name of the chain middleware that combines the security headers and the IP allow list. */
     public static final String CHAIN = "private";
 
     static final String API = "traefik.io/v1alpha1";
@@ -29,8 +29,8 @@ public final class TraefikRoutes {
         Map<String, Object> headers = CustomResources.orderedMap(
                 "contentTypeNosniff", true, "frameDeny", true, "referrerPolicy", "strict-origin-when-cross-origin");
         if (certificates instanceof CertificateSource.Acme) {
-            // HSTS is set only for ACME. With a CA that a browser may not trust, it would prevent the user from
-            // bypassing the warning.
+            // HSTS is set only for ACME certificates. A browser may not trust a private CA, and HSTS would prevent the
+            // user from bypassing the certificate warning.
             headers.put("stsSeconds", HSTS_SECONDS);
         }
         return List.of(

@@ -101,8 +101,8 @@ final class TraefikWorkload {
                 .withImagePullPolicy("IfNotPresent")
                 .withArgs(
                         "--entrypoints.web.address=:" + WEB_PORT,
-                        // Redirect to 443 rather than websecure, because the browser needs the Service's port, not the
-                        // container's.
+                        // Redirect to port 443 rather than to the websecure entry point, because the browser needs the
+                        // Service's port, not the container's.
                         "--entrypoints.web.http.redirections.entrypoint.to=:443",
                         "--entrypoints.web.http.redirections.entrypoint.scheme=https",
                         "--entrypoints.web.http.redirections.entrypoint.permanent=true",

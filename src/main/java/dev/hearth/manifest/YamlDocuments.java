@@ -113,6 +113,6 @@ public final class YamlDocuments {
         if (object.get(key) instanceof String text && !text.isEmpty()) {
             return text;
         }
-        throw new IllegalArgumentException("an object without " + key);
+        throw new IllegalArgumentException("Kubernetes object is missing the field " + key);
     }
 }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Runs several commands as one, because becoming root takes longer than most of them.
+ * Runs several commands in one SSH call, because starting sudo takes longer than most commands do.
  *
  * @param commands commands without input, all run as root; the batch takes the name of the first
- * @param delimiter a string that occurs in no output
+ * @param delimiter a string that occurs in none of the commands' output
  */
 public record CommandBatch(List<RemoteCommand> commands, String delimiter) {
     public CommandBatch {

@@ -7,8 +7,8 @@ import java.time.Duration;
 /** The shell commands for etcd snapshots on a server (k3s documentation, "k3s etcd-snapshot"). */
 public final class EtcdSnapshotCommands {
     /**
-     * Also lists the server's current data, unless a restore of something else is in progress, when that data may be
-     * incomplete. $1 is the snapshot directory.
+     * Lists the snapshot files and also the server's live etcd database. The database is omitted while a restore from
+     * another source is in progress, because it may be incomplete. $1 is the snapshot directory.
      */
     private static final String LIST = """
             echo survey=1
@@ -24,7 +24,8 @@ public final class EtcdSnapshotCommands {
             echo end=ok
             """;
     /**
-     * Also disables the unit, so that a server that loses power in the meantime does not come back with its old data.
+     * Stops k3s and also disables its unit, so that a server that loses power during the restore does not start again
+     * with its old data.
      */
     private static final String STOP = """
             systemctl disable "$1" 2>/dev/null
@@ -38,8 +39,9 @@ public final class EtcdSnapshotCommands {
             systemctl start --no-block "$1"
             """;
     /**
-     * Moves the data aside as k3s does on the server that it resets, after waiting for any reset from another restore.
-     * The marker is written atomically, even across a power failure. $1 is the marker's path and $2 its content.
+     * Waits for any cluster reset that another restore started, then renames the etcd directory, as k3s does on the
+     * server that it resets. Finally it writes the {@link RestoreMarker}, atomically even across a power failure. $1 is
+     * the marker's path and $2 its content.
      */
     private static final String CLEAR = """
             set -eu
@@ -52,8 +54,8 @@ public final class EtcdSnapshotCommands {
             mv "$1.part" "$1"
             """;
     /**
-     * Syncs the removal to disk. A marker that reappeared after a power failure, with the other servers' markers gone,
-     * would make them lose their data again.
+     * Removes the {@link RestoreMarker} and syncs the removal to disk. If the marker reappeared after a power failure,
+     * when the other servers' markers are gone, the restore would resume and clear those servers' data again.
      */
     private static final String REMOVE_MARKER = """
             rm -f -- "$1"
@@ -84,9 +86,10 @@ public final class EtcdSnapshotCommands {
     }
 
     /**
-     * Resets a stopped server to a single-member cluster with the content of a snapshot, and leaves a marker.
+     * Resets a stopped server to a single-member cluster with the content of a snapshot, and writes a
+     * {@link RestoreMarker}.
      *
-     * @param snapshot the snapshot's path; empty to keep the server's current data
+     * @param snapshot the snapshot's path; empty to keep the server's existing etcd data
      * @param pendingMarker the content of the marker until the reset is done
      */
     public static RemoteCommand resetCluster(String config, String snapshot, String marker, String pendingMarker) {
@@ -102,7 +105,9 @@ public final class EtcdSnapshotCommands {
                 .withTimeout(Duration.ofMinutes(10));
     }
 
-    /** Moves the etcd data of another server aside and leaves a marker. */
+    /**
+     * Renames the etcd directory of a server that will rejoin the restored cluster, and writes a {@link RestoreMarker}.
+     */
     public static RemoteCommand clearEtcdData(String marker) {
         return RemoteCommand.script("clear-etcd", CLEAR, K3sPaths.RESTORE_MARKER, marker)
                 .asRoot()

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Parses the listing of a server's etcd snapshots and its current data. */
+/**
+ * Parses the output of {@link EtcdSnapshotCommands#list}: a server's etcd snapshot files and its live etcd database.
+ */
 final class EtcdSnapshotListParser {
     private EtcdSnapshotListParser() {}
 

@@ -18,17 +18,20 @@ import java.util.Optional;
 
 /**
  * Tracks the expiry of the certificates that k3s issues for its own components and for the kubeconfig. They are valid
- * for a year, and k3s renews them only when it starts shortly before they expire (docs/facts.md, k3s: expiry). The
- * certificate served on port 6443 says nothing about them, because it renews itself.
+ * for a year, and k3s renews them only if it is started shortly before they expire (docs/facts.md, k3s: expiry). The
+ * certificate served on port 6443 does not reveal their expiry, because it is renewed automatically.
  */
 public final class K3sCertificateExpiry {
     /**
-     * With less than this remaining, a k3s start renews the certificates. The k3s window is 120 days, or 90 in releases
-     * before May 2025 (k3s documentation, "k3s certificate"). Two days are subtracted to allow for clock skew.
+     * If the certificates expire within this time, starting k3s renews them. The k3s window is 120 days, or 90 in
+     * releases before May 2025 (k3s documentation, "k3s certificate"). This value is the shorter window minus two days
+     * for clock skew.
      */
     public static final Duration RENEWAL_WINDOW = Duration.ofDays(88);
 
-    /** With less than this remaining, k3s was not restarted in time and the user is warned. */
+    /**
+     * If the certificates expire within this time, k3s was not restarted in time to renew them, and the user is warned.
+     */
     private static final Duration WARNING_THRESHOLD = Duration.ofDays(60);
 
     private static final String CLIENT_CERTIFICATE_KEY = "client-certificate-data:";

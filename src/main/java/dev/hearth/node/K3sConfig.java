@@ -93,8 +93,9 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
     }
 
     /**
-     * Returns the keys whose values differ from the desired ones. Extra SANs are allowed: a server that joins later
-     * adds its own to the shared certificate, so adding a node changes no file on the others.
+     * Returns the keys whose values differ from the desired ones. TLS SANs do not have to match exactly: a server that
+     * joins later adds its own to the shared certificate, so adding a node does not require changing the file on the
+     * other nodes.
      */
     public List<String> differences(K3sConfig desired) {
         List<String> keys = new ArrayList<>();
@@ -129,7 +130,7 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
 
     private static String quote(String value) {
         if (value.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("a value of config.yaml has no control characters");
+            throw new IllegalArgumentException("A value in config.yaml must not contain control characters");
         }
         return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

@@ -5,7 +5,7 @@ package dev.hearth.node;
 public final class K3sPaths {
     public static final String BINARY = "/usr/local/bin/k3s";
     public static final String CONFIG = "/etc/rancher/k3s/config.yaml";
-    /** The backup of a replaced config.yaml. It is outside config.yaml.d, where k3s would read it. */
+    /** The backup of a replaced config.yaml. It is not placed in config.yaml.d, because k3s would read it there. */
     public static final String CONFIG_BACKUP = CONFIG + ".before-hearth";
     /** The directory of files that k3s reads after config.yaml. Hearth does not modify them. */
     public static final String CONFIG_DROP_IN_DIR = CONFIG + ".d";

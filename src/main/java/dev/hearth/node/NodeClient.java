@@ -122,7 +122,7 @@ public final class NodeClient {
                 runChecked(NodeCommands.probeRemediations(vip, nodeAddress)).stdout());
     }
 
-    /** Returns the leftovers of k3s, kube-vip and Hearth, such as {@code interface flannel.1}. */
+    /** Returns what remains of k3s, kube-vip and Hearth on the node, such as {@code interface flannel.1}. */
     public List<String> listLeftovers(Ipv4 vip) throws ProblemException, InterruptedException {
         return ScriptOutput.parse(
                         node, runChecked(NodeCommands.listLeftovers(vip)).stdout())
@@ -131,7 +131,7 @@ public final class NodeClient {
 
     /** Returns the known failure that the unit's journal shows, if any. */
     public Optional<Problem> findFailureInJournal(String unit) throws ProblemException, InterruptedException {
-        return K3sLogSignature.findCause(
+        return K3sFatalLogPattern.findCause(
                 node, runChecked(NodeCommands.readJournal(unit, 80)).stdout());
     }
 
@@ -141,7 +141,7 @@ public final class NodeClient {
                 .filter(mac -> !mac.isEmpty());
     }
 
-    /** Acquires the lock for a run. Returns the current holder if the lock is already held. */
+    /** Tries to acquire the {@link RunLock} on this node. Returns the current holder if the lock is already held. */
     public Optional<RunLockHolder> tryAcquireLock(String path, RunLock lock)
             throws ProblemException, InterruptedException {
         return runLockCommand(RunLockCommands.acquire(path, lock));

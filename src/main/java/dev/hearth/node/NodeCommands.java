@@ -23,7 +23,7 @@ public final class NodeCommands {
 
     private static final String READ = "[ -e \"$1\" ] || exit 44; cat -- \"$1\"";
     private static final String CHECKSUM = "[ -e \"$1\" ] || exit 44; sha256sum -- \"$1\" | cut -d ' ' -f 1";
-    /** Uses the same format as the fact collection script. */
+    /** Prints a file's metadata in the same format as the fact collection script. */
     private static final String FILE_STAMP = "[ -e \"$1\" ] || exit 44; stat -c '%d %i %s %y %z' -- \"$1\"";
 
     private static final String VERSION = "[ -x \"$1\" ] || exit 44; \"$1\" --version | awk 'NR == 1 {print $3}'";
@@ -54,7 +54,10 @@ public final class NodeCommands {
             systemctl restart --no-block "$1"
             """;
     private static final String JOURNAL = "journalctl -u \"$1\" -n \"$2\" -o cat --no-pager --since=-3min";
-    /** Flushes the neighbor cache first, because a stale entry for an earlier owner would be trusted for minutes. */
+    /**
+     * Flushes the ARP cache first, because the kernel would keep using a stale entry for the IP's previous owner for
+     * minutes.
+     */
     private static final String NEIGHBOR = """
             ip neigh flush to "$1" 2>/dev/null || true
             ping -c 1 -W 1 "$1" >/dev/null 2>&1 &
@@ -67,7 +70,8 @@ public final class NodeCommands {
             echo "$mac"
             """;
     /**
-     * A drop-in under /run lasts until the next boot, after which the disabled unit does not start (systemd.unit(5)).
+     * Disables automatic restarts with a drop-in under /run, which lasts until the next boot. After that boot the unit
+     * does not start, because it is also disabled (systemd.unit(5)).
      */
     private static final String DISABLE_RESTART = """
             set -eu
@@ -77,8 +81,8 @@ public final class NodeCommands {
             systemctl daemon-reload
             """;
     /**
-     * Also disables the unit, because without its data it must not initialize a new cluster. The data is moved aside as
-     * k3s does it. $1 is the unit.
+     * Stops k3s and renames its etcd directory, as k3s does during a reset. Also disables the unit, because a server
+     * that starts without its data could initialize a new cluster. $1 is the unit.
      */
     private static final String DISCARD_ETCD = """
             set -eu
@@ -193,14 +197,17 @@ public final class NodeCommands {
     }
 
     /**
-     * Returns the length in bytes. It is sent along so that the script can detect input truncated by a broken
-     * connection.
+     * Returns the length of the input in bytes. The length is passed to the script, so that the script can detect input
+     * truncated by a broken connection.
      */
     static String byteLength(Secret input) {
         return String.valueOf(input.reveal().length);
     }
 
-    /** Prints the version of the k3s binary. This takes half a second on a small board, so call it only when needed. */
+    /**
+     * Prints the version of the k3s binary. This takes half a second on a single-board computer, so call it only when
+     * needed.
+     */
     public static RemoteCommand k3sVersion() {
         return RemoteCommand.script("k3s-version", VERSION, K3sPaths.BINARY).asRoot();
     }
@@ -264,7 +271,10 @@ public final class NodeCommands {
                 .withTimeout(Duration.ofMinutes(2));
     }
 
-    /** Prints the MAC address of an IP, even if its owner drops pings. Prints nothing if the IP is unused. */
+    /**
+     * Prints the MAC address of the device that has an IP, even if that device drops pings. Prints nothing if the IP is
+     * unused.
+     */
     public static RemoteCommand resolveMac(Ipv4 address) {
         return RemoteCommand.script("neighbour", NEIGHBOR, address.toString()).asRoot();
     }
@@ -296,8 +306,7 @@ public final class NodeCommands {
     }
 
     /**
-     * Undoes {@link #disableRestart} for a server that stays in the cluster after all. It does not re-enable the unit
-     * at boot.
+     * Undoes {@link #disableRestart} for a server whose removal was abandoned. It does not re-enable the unit at boot.
      */
     public static RemoteCommand restoreRestart(String unit) {
         return RemoteCommand.script("recall", RESTORE_RESTART, unit).asRoot();

@@ -131,8 +131,8 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
     }
 
     /**
-     * Returns the IP under which etcd knows this member if it differs from the plan. A loopback address, which a member
-     * has between a reset and its next start, is ignored.
+     * Returns the IP address under which etcd knows this member, if that address differs from the planned one. A
+     * loopback address, which a member has between a cluster reset and its next start, is ignored.
      */
     public Optional<String> previousEtcdAddress(NodeSpec planned) {
         return planned.adopted() || !k3s().etcdMember()
@@ -208,8 +208,8 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
             Optional<Integer> electionTimeoutMillis) {
 
         /**
-         * Returns whether the node belongs to another Hearth cluster or to an installation not created by Hearth. A
-         * partial installation for this cluster is not foreign.
+         * Returns whether the node belongs to another Hearth cluster or to a k3s installation that Hearth did not
+         * create. Returns false for an incomplete installation of the given cluster.
          */
         public boolean isForeignTo(String clusterName) {
             boolean ownedByCluster = cluster.filter(clusterName::equals).isPresent();
@@ -218,8 +218,9 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
 
         /**
          * Returns the node's actual role and name, such as {@code server node2}, if they differ from the plan. Neither
-         * can change while k3s is installed: etcd and the Node object identify it by name, and two units would start
-         * with one configuration. Adopted nodes are not compared.
+         * can change while k3s is installed: etcd and the Node object identify the node by name, and after a role
+         * change the server and agent units would both start with the same configuration. Adopted nodes, which Hearth
+         * did not install, are not compared.
          */
         public Optional<String> findIdentityMismatch(NodeSpec planned) {
             String unit = planned.role() == NodeRole.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT;

@@ -6,12 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The marker that a server keeps until a restore has finished. It records whether the server has the snapshot's data,
- * no data, or unknown data because its reset was interrupted. Without it, old and restored data could not be told
- * apart.
+ * The content of a marker file that each server keeps until an etcd snapshot restore has finished. It records whether
+ * the server has the snapshot's data, no data, or unknown data because its reset was interrupted. Without the marker,
+ * old and restored data could not be told apart.
  *
- * @param startedAt when the restore started, which distinguishes it from markers left by an earlier restore of the same
- *     snapshot
+ * @param startedAt when the restore started, which distinguishes this marker from those left by an earlier restore of
+ *     the same snapshot
  */
 public record RestoreMarker(String snapshot, String state, String startedAt) {
     private static final String RESETTING = "resetting";
@@ -36,7 +36,7 @@ public record RestoreMarker(String snapshot, String state, String startedAt) {
         return new RestoreMarker(snapshot, RESETTING, startedAt);
     }
 
-    /** Returns the marker for that server once it has the snapshot's data. */
+    /** Returns the marker for the server that is being restored, once it has the snapshot's data. */
     public RestoreMarker restored() {
         return new RestoreMarker(snapshot, RESTORED, startedAt);
     }

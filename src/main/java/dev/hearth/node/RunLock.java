@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The lock that Hearth keeps on a server while it changes the cluster, so that another instance waits.
+ * The lock file that Hearth keeps on a server while it changes the cluster, so that another Hearth instance waits.
  *
  * @param id the id of the run
  * @param owner {@code user@computer}, for display
@@ -17,7 +17,10 @@ import java.util.Optional;
  * @param acquiredAt when the run acquired the lock, by that computer's clock
  */
 public record RunLock(String id, String owner, String installationId, long processId, Instant acquiredAt) {
-    /** The lock file is on a tmpfs and disappears when the server loses power, as do the connections of its users. */
+    /**
+     * The lock file is on a tmpfs, so it disappears when the server loses power. That is intended, because the holder's
+     * SSH connection is lost at the same time.
+     */
     public static final String PATH = "/run/hearth/run.lock";
 
     String text() {

@@ -9,7 +9,10 @@ import java.time.Duration;
  * @param sinceHeartbeat the time since its last heartbeat, by the server's clock
  */
 public record RunLockHolder(RunLock lock, Duration sinceHeartbeat) {
-    /** The holder sends a heartbeat every 15 s. Four missed heartbeats are more than a slow network explains. */
+    /**
+     * The holder sends a heartbeat every 15 s. A slow network cannot explain four missed heartbeats, so the lock then
+     * counts as stale.
+     */
     public static final Duration STALE_AFTER = Duration.ofSeconds(60);
 
     /** Parses the output of {@link RunLockCommands#acquire}. An unreadable lock counts as held. */

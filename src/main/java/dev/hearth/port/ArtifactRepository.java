@@ -23,7 +23,8 @@ public interface ArtifactRepository {
     Releases loadReleases(DownloadSources sources) throws ProblemException, InterruptedException;
 
     /**
-     * Returns the versions to upgrade to. The built-in list replaces the cluster's versions if it has anything newer.
+     * Returns the versions to upgrade to. These are the versions built into Hearth if any of them is newer than the
+     * cluster's, and otherwise the cluster's own.
      *
      * @param current the result of {@link #loadReleases}
      */
@@ -32,7 +33,10 @@ public interface ArtifactRepository {
         return current;
     }
 
-    /** Records the versions of a successful run. The cluster keeps them unless its sources specify a list. */
+    /**
+     * Records the component versions that a successful run used. Later runs use the same versions, unless the download
+     * sources name a releases.yaml of their own.
+     */
     default void recordReleases(DownloadSources sources, Releases used) throws ProblemException {}
 
     /** Returns the file if it is completely cached and its checksum matches. It does not use the network. */
@@ -47,8 +51,8 @@ public interface ArtifactRepository {
     CachedFile fetch(ReleaseFile download, TransferListener listener) throws ProblemException, InterruptedException;
 
     /**
-     * Returns a derived text that the same build of Hearth stored with {@link #storeDerived}. Entries may disappear at
-     * any time.
+     * Returns a text that the same build of Hearth cached with {@link #storeDerived}. Entries may be evicted at any
+     * time.
      */
     default Optional<String> findDerived(String key) {
         return Optional.empty();
@@ -107,11 +111,11 @@ public interface ArtifactRepository {
 
     /** The source of a checksum. */
     enum ChecksumSource {
-        /** It is pinned in releases.yaml. */
+        /** The checksum is pinned in releases.yaml. */
         PINNED,
-        /** It is listed in the release's checksum file. */
+        /** The checksum is listed in the release's checksum file. */
         PUBLISHED,
-        /** None is published, so the checksum of the first download is recorded and enforced from then on. */
+        /** No checksum is published, so that of the first download is recorded and enforced from then on. */
         FIRST_SEEN
     }
 }

@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The local storage for clusters and drafts. Each has its own folder, whose files have mode 0600 and are replaced
- * atomically.
+ * The local storage for clusters and drafts (cluster settings that are still being edited). Each has its own folder,
+ * whose files have mode 0600 and are replaced atomically.
  */
 public interface ClusterStore {
-    /** Returns all drafts and clusters, newest first. Unreadable ones are set aside and reported instead of listed. */
+    /**
+     * Returns all drafts and clusters, newest first. Unreadable ones are not listed; their files are moved aside and
+     * reported by {@link #loadProblems}.
+     */
     List<StoredCluster> list() throws ProblemException;
 
     /**
-     * Returns the problems with files that could not be read since Hearth started and were set aside (STORE_CORRUPT) or
-     * left untouched (STORE_NEWER).
+     * Returns a problem for each file that could not be read since Hearth started: STORE_CORRUPT for a file that was
+     * moved aside, or STORE_NEWER for a file from a newer Hearth, which is left untouched.
      */
     List<Problem> loadProblems();
 
@@ -86,8 +89,8 @@ public interface ClusterStore {
     void markBuilt(String name, Instant at) throws ProblemException;
 
     /**
-     * Records a health check of a built cluster, and ignores any other. Write errors are ignored so that they do not
-     * fail the check.
+     * Records the result of a health check. Does nothing if the cluster has not been built. Write errors are ignored so
+     * that they do not fail the check.
      */
     void recordHealthCheck(String name, LastHealthCheck healthCheck);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tests a DNS credential the way a DNS-01 challenge will use it, without a cluster. */
 public interface DnsCredentialTester {
-    /** The label under the domain for the test record. No other record is touched. */
+    /** The DNS label under the user's domain at which the test record is created. No other record is touched. */
     String LABEL = "_hearth-rehearsal";
 
     /**
@@ -98,15 +98,15 @@ public interface DnsCredentialTester {
         }
 
         /**
-         * Returns whether cert-manager should use public resolvers. They are preferred whenever they work, because a
-         * router may start overriding the domain long after this test.
+         * Returns whether cert-manager should use public resolvers. They are preferred whenever they work, because the
+         * user may set up split-horizon DNS for the domain long after this test.
          */
         public boolean needsPublicResolvers() {
             return splitHorizon != null || publicResolversReachable;
         }
 
         /** Returns a summary such as {@code seen at ns1.example.com after 3.2 s, ns2.example.com after 4.1 s}. */
-        public Message evidence() {
+        public LocalizableMessage evidence() {
             return MessageKey.DNS_RECORD_VISIBLE.of(propagationTimes());
         }
 

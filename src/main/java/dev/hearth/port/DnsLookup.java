@@ -5,7 +5,7 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
 
-/** DNS queries from the workstation. */
+/** DNS queries from the workstation, the computer that runs Hearth. */
 public interface DnsLookup {
     /**
      * Returns the authoritative servers of a zone, found by following the delegations from its parents rather than from

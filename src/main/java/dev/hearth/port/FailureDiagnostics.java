@@ -8,7 +8,7 @@ import java.util.List;
 /** Searches the current state of the machines for the cause of a failure. It changes nothing. */
 public interface FailureDiagnostics {
     /**
-     * Inspects the machines. An unreachable node is an observation, never an exception.
+     * Inspects the machines. An unreachable node is part of the result and never causes an exception.
      *
      * @param failures the failures so far; if all of them already name their cause, no machine is contacted
      */

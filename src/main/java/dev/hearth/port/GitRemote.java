@@ -56,8 +56,8 @@ public interface GitRemote extends AutoCloseable {
             throws ProblemException, InterruptedException;
 
     /**
-     * Returns the public key to register at the Git host, such as {@code ssh-ed25519 AAAA... hearth home}. It is empty
-     * for tokens and folders.
+     * Returns the public key to register at the Git host, such as {@code ssh-ed25519 AAAA... hearth home}. Returns
+     * empty if the repository is accessed with a token or is a local folder.
      */
     Optional<String> publicKey() throws ProblemException;
 

@@ -12,7 +12,10 @@ import java.util.Optional;
  * to unlock it, so every method except {@link #isEnabledFor} may block for a minute.
  */
 public interface Keychain {
-    /** Returns whether the user wants this cluster's secrets stored. It never accesses the keychain. */
+    /**
+     * Returns whether the user chose to store this cluster's secrets in the keychain. This method never accesses the
+     * keychain.
+     */
     boolean isEnabledFor(String cluster) throws ProblemException;
 
     /**

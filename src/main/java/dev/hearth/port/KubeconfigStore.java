@@ -43,8 +43,9 @@ public interface KubeconfigStore {
     }
 
     /**
-     * Performs {@link #merge} on the kubeconfig in a cluster's folder, and also on the user's default file if it
-     * contains the cluster, because nothing else would renew it there.
+     * Merges a renewed kubeconfig (see {@link #merge}) into the file in the cluster's folder. If the user's default
+     * kubeconfig contains the cluster, that file is updated too, because nothing else would renew the credentials
+     * there.
      */
     default void renew(Path clusterFile, String name, Secret kubeconfig) throws ProblemException {
         boolean merged = isMergedIntoDefault(clusterFile, name);
@@ -53,7 +54,8 @@ public interface KubeconfigStore {
             try {
                 merge(defaultFile(), name, kubeconfig);
             } catch (ProblemException e) {
-                // A file that Hearth may not write is left for its owner to renew. Hearth has its own copy.
+                // If the default kubeconfig is not writable, the user has to renew it. Hearth itself uses the copy in
+                // the cluster's folder.
             }
         }
     }

@@ -30,7 +30,7 @@ public interface KubernetesApi extends AutoCloseable {
     /**
      * Watches the nodes. The listener is called immediately and then on every change, on background threads and one
      * call at a time. The watch survives lost connections, server restarts and VIP failover. An API outage is reported
-     * once, within 10 s of its start, and ends with the next snapshot.
+     * once, within 10 s of its start; the next call of the listener means that it is over.
      */
     NodeWatch watchNodes(Consumer<NodeWatch.Snapshot> listener);
 
@@ -47,8 +47,8 @@ public interface KubernetesApi extends AutoCloseable {
     ApplyState compare(KubernetesManifest manifest) throws ProblemException, InterruptedException;
 
     /**
-     * Returns the objects that are known to match because they matched earlier and have not been modified since. It
-     * needs one request per kind and namespace. The other objects must be checked with {@link #compare}.
+     * Returns the objects that matched their manifests earlier and have not been modified since. This takes only one
+     * request per kind and namespace. The other objects must be checked with {@link #compare}.
      */
     default Set<ObjectRef> findUnchanged(List<KubernetesManifest> manifests)
             throws ProblemException, InterruptedException {
@@ -75,8 +75,8 @@ public interface KubernetesApi extends AutoCloseable {
         SAME,
         DIFFERENT,
         /**
-         * The object exists and differs, and Hearth has never applied it. It must be adopted or refused, never silently
-         * overwritten.
+         * The object exists and differs from the manifest, and Hearth has never applied it. The caller must either take
+         * it over explicitly or fail, and never overwrite it silently.
          */
         FOREIGN
     }

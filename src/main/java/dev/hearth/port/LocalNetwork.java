@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The network as seen from the workstation. */
+/** The network as seen from the workstation, the computer that runs Hearth. */
 public interface LocalNetwork {
     /**
      * Returns the workstation's active IPv4 interfaces except loopback, starting with the one that has the default
@@ -39,8 +39,8 @@ public interface LocalNetwork {
     List<Neighbor> neighbors();
 
     /**
-     * Returns how long after a probe the ARP table may still list a device that is gone. It is zero if waiting does not
-     * help.
+     * Returns how long after a probe the ARP table may still list a device that has left the network. Returns zero on
+     * systems where waiting does not remove such entries.
      */
     default Duration neighborExpiry() {
         return Duration.ZERO;

@@ -28,8 +28,9 @@ public interface PlanFileStore {
     void write(ClusterDraft draft, Path file) throws ProblemException;
 
     /**
-     * Replaces the nodes in a plan file and keeps everything else. A node that is already in the file by name is left
-     * as written, and the decisions about a removed node are removed with it.
+     * Replaces the nodes in a plan file and keeps everything else. The entry of a node whose name is already in the
+     * file is left as written. When a node is removed, its preflight decisions (accepted warnings and selected
+     * remediations) are removed too.
      *
      * @return whether the file's comments could be preserved
      * @throws ProblemException as {@link #read} and {@link #write}

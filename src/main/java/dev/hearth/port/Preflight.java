@@ -44,9 +44,9 @@ public interface Preflight {
         }
 
         /**
-         * Returns the findings that matter when adding a node: those about the cluster, the node itself, and the
-         * connections to it, which the source nodes report. The other nodes were checked when they were built, so only
-         * their SSH access matters.
+         * Returns the findings that matter when adding a node: those about the cluster, about the new node, and about
+         * connections to the new node, which are reported on the nodes that tried to connect. For the existing nodes
+         * only SSH access matters, because they were checked when they were installed.
          */
         public List<Finding> findingsAbout(String newNode) {
             return findings.stream()
@@ -58,8 +58,8 @@ public interface Preflight {
         }
 
         /**
-         * Returns the findings that block the build: blocking ones and unaccepted should-fix ones, except those
-         * selected for remediation.
+         * Returns the findings that prevent the build: blocking findings, and warnings (SHOULD_FIX) that the user has
+         * not accepted. Findings that the user selected for remediation are excluded.
          */
         public List<Finding> unresolved(PreflightDecisions decisions) {
             return findings.stream()
@@ -104,8 +104,8 @@ public interface Preflight {
         }
 
         /**
-         * Returns whether this is a connectivity finding that lists the given node. Such a finding lists the
-         * unreachable nodes, each with what failed to reach it.
+         * Returns whether this is a connectivity finding that names the given node as unreachable. Such a finding lists
+         * each unreachable node together with the probes that failed.
          */
         boolean reportsUnreachable(String other) {
             return CONNECTIVITY_CHECKS.contains(check)
@@ -124,8 +124,9 @@ public interface Preflight {
         }
 
         /**
-         * Returns the ids that are recorded when the user accepts this finding: its own, or one per device at a planned
-         * IP, which the address map also asks about.
+         * Returns the ids to record when the user accepts this finding. This is normally the finding's own id. An IP
+         * conflict has one id per occupied address instead, because the address map in the UI asks the user about the
+         * same devices.
          */
         public List<String> acceptanceIds() {
             return occupiedAddresses.isEmpty()

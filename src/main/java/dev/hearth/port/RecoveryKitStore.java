@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes local recovery kits. Each is a single file encrypted with age (scrypt, passphrase), which {@code age
- * -d} can decrypt.
+ * Reads and writes local recovery kits. A recovery kit is a backup of the keys, token and plan that are needed to
+ * rebuild a cluster. Each kit is a single file encrypted with age (scrypt, passphrase), which {@code age -d} can
+ * decrypt.
  */
 public interface RecoveryKitStore {
     /** The name of the file in a kit that holds the cluster's plan. */

@@ -50,8 +50,8 @@ public interface RemoteHosts extends AutoCloseable {
     }
 
     /**
-     * Sets whether a user is waiting for the results, which is the default. Otherwise a rejected password is not sent
-     * again, because periodic checks would lock the account.
+     * Sets whether a user is waiting for the results, which is the default. In non-interactive mode a rejected password
+     * is not sent again, because periodic checks would otherwise lock the account.
      */
     default void setInteractive(boolean interactive) {}
 

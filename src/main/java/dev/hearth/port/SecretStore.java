@@ -10,7 +10,10 @@ import java.util.Optional;
 public interface SecretStore {
     Optional<Secret> find(SecretRef ref);
 
-    /** Works like {@link #find} but ignores restored secrets, returning only what the user provided in this session. */
+    /**
+     * Works like {@link #find}, but returns only secrets that the user provided in this session, not those added with
+     * {@link #restore}.
+     */
     default Optional<Secret> findEntered(SecretRef ref) {
         return find(ref);
     }
@@ -18,8 +21,8 @@ public interface SecretStore {
     void put(SecretRef ref, Secret secret);
 
     /**
-     * Stores a secret that was saved in an earlier session. If the cluster has a different value by now, the cluster's
-     * value wins.
+     * Stores a secret that was saved in an earlier session. Unlike a secret that the user enters, it never overwrites a
+     * different value that the cluster has by now.
      */
     default void restore(SecretRef ref, Secret secret) {
         put(ref, secret);

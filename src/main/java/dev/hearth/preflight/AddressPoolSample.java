@@ -6,7 +6,10 @@ import dev.hearth.domain.network.Ipv4;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** Selects the pool addresses to probe. A node probes them all at once, so there are at most 64. */
+/**
+ * Selects the addresses of the MetalLB address pool to probe for IP conflicts. A node probes them all at once, so there
+ * are at most 64.
+ */
 final class AddressPoolSample {
     private static final int MAX_ADDRESSES = 64;
 

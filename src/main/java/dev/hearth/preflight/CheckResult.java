@@ -68,7 +68,7 @@ record CheckResult(
         return new CheckResult(status, found, code, required, String.join("\n", lines), conflictingAddresses);
     }
 
-    /** Downgrades a should-fix result to an informational one. A blocking result is unchanged. */
+    /** Downgrades a warning (SHOULD_FIX) to an informational result. A blocking result is unchanged. */
     CheckResult asInformational() {
         return status == Status.SHOULD_FIX
                 ? new CheckResult(Status.INFO, found, code, required, detail, conflictingAddresses)

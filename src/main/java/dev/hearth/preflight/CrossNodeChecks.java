@@ -7,8 +7,8 @@ import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.DurationFormat;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.node.ClusterCaTally;
 import dev.hearth.node.NodeFacts;
+import dev.hearth.node.NodesByClusterCa;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Status;
 import java.time.Duration;
@@ -45,8 +45,8 @@ final class CrossNodeChecks {
                 ProblemCode.PREFLIGHT_MACHINE_ID_TWICE,
                 Status.BLOCKING,
                 node -> node.survey().first("id.machine").stream().toList()));
-        // Physical machines of the same model may report the same product ID. The machine ID tells whether one machine
-        // is listed twice.
+        // A duplicate product ID alone is not conclusive, because physical machines of the same model may report the
+        // same one. The machine ID shows whether one machine is listed twice.
         findings.addAll(checkDuplicates(
                 "id.product",
                 ProblemCode.PREFLIGHT_PRODUCT_TWICE,
@@ -93,7 +93,10 @@ final class CrossNodeChecks {
                 .toList();
     }
 
-    /** Returns the MAC address of the LAN interface. Bridges and tunnels may legitimately have duplicates. */
+    /**
+     * Returns the MAC address of the LAN interface. Other interfaces are ignored, because bridges and tunnels may
+     * legitimately have the same MAC address on several nodes.
+     */
     private List<String> lanMac(SurveyedNode node) {
         Optional<String> lanInterface = node.facts().interfaceOf(node.node().address());
         return node.survey().fields("net.link").stream()
@@ -104,8 +107,9 @@ final class CrossNodeChecks {
     }
 
     /**
-     * Detects k3s from another cluster, including one with the same name, whose CA differs from that of most servers.
-     * Agents do not count toward the majority, because their CA may be from an earlier cluster.
+     * Detects k3s from another cluster. This includes a cluster with the same name, which is recognized by a CA that
+     * differs from that of most servers. Agents do not count toward the majority, because their CA may be from an
+     * earlier cluster.
      */
     private CheckResult checkExistingK3s(SurveyedNode node) {
         NodeFacts.ExistingK3s k3s = node.facts().k3s();
@@ -116,7 +120,7 @@ final class CrossNodeChecks {
                     version + k3s.cluster().map(name -> " (" + name + ")").orElse(""),
                     "-");
         }
-        ClusterCaTally signers = new ClusterCaTally();
+        NodesByClusterCa signers = new NodesByClusterCa();
         nodes.stream()
                 .filter(SurveyedNode::isServer)
                 .forEach(each -> signers.add(each.node().name(), each.facts().k3s()));
@@ -158,9 +162,9 @@ final class CrossNodeChecks {
      * invalidates certificates.
      */
     private CheckResult checkClockSkew(SurveyedNode node) {
-        ClockReading median = nodes.stream()
+        NodeClockOffset median = nodes.stream()
                 .map(SurveyedNode::clock)
-                .sorted(Comparator.comparing(ClockReading::offset))
+                .sorted(Comparator.comparing(NodeClockOffset::offset))
                 .toList()
                 .get(nodes.size() / 2);
         Duration minimumSkew = node.clock().minimumSkewFrom(median);
@@ -181,13 +185,13 @@ final class CrossNodeChecks {
         if (nodes.stream()
                 .anyMatch(node -> node.isClusterMember()
                         || node.clock()
-                                        .minimumSkewFrom(ClockReading.WORKSTATION)
+                                        .minimumSkewFrom(NodeClockOffset.WORKSTATION)
                                         .toSeconds()
                                 < 30)) {
             return Optional.empty();
         }
         return nodes.stream()
-                .map(node -> node.clock().skewFrom(ClockReading.WORKSTATION))
+                .map(node -> node.clock().skewFrom(NodeClockOffset.WORKSTATION))
                 .min(Duration::compareTo)
                 .map(offset -> CheckResult.shouldFix(ProblemCode.PREFLIGHT_DESKTOP_CLOCK, formatSkew(offset), "30 s"));
     }
@@ -231,8 +235,8 @@ final class CrossNodeChecks {
     }
 
     /**
-     * Reports an IP conflict if the VIP responds or has a known MAC address, unless a node of this cluster holds it or
-     * acquired it during the survey.
+     * Reports an IP conflict if the VIP responds or has a known MAC address, unless a node of this cluster holds the
+     * VIP or acquired it while the facts were being collected.
      */
     private CheckResult checkVipFree() {
         Ipv4 vip = nodes.getFirst().spec().addresses().vip();
@@ -254,8 +258,9 @@ final class CrossNodeChecks {
     }
 
     /**
-     * Checks that the address pool is unused. In an existing cluster, MetalLB answers for the pool with a node's MAC
-     * address; a cluster with only the control plane does not use the pool.
+     * Checks that no other device uses an address of the MetalLB pool. In an existing cluster, MetalLB answers ARP for
+     * pool addresses with a node's MAC address, which is not a conflict. A cluster with only the control plane does not
+     * use the pool.
      */
     private CheckResult checkPoolFree() {
         AddressRange pool = nodes.getFirst().spec().addresses().pool();
@@ -307,8 +312,8 @@ final class CrossNodeChecks {
     }
 
     /**
-     * Returns the MAC addresses of the cluster's nodes. For a node that could not be surveyed, uses the MAC address
-     * that answers for its IP.
+     * Returns the MAC addresses of the cluster's nodes. For a node whose facts could not be collected, uses the MAC
+     * address that answers ARP for its IP.
      */
     private Set<String> clusterMacs() {
         Stream<String> reported = nodes.stream().flatMap(node -> node.facts().macs().stream());

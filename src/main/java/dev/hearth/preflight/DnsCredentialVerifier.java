@@ -178,8 +178,8 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
     }
 
     /**
-     * Returns whether public resolvers can be used. They cannot with an unknown ACME server, which may issue
-     * certificates for names that exist only on the LAN.
+     * Returns whether public resolvers can be used. Returns false for an unknown ACME server, because such a server may
+     * issue certificates for names that exist only on the LAN.
      */
     private boolean canUsePublicResolvers(Request request, DnsZone zone) throws InterruptedException {
         return request.caaIdentifier() != null && servers.isPublicResolverReachable(zone.name());
@@ -189,7 +189,7 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
         try {
             api.removeTxtRecord(zone, name, value);
         } catch (ProblemException e) {
-            // The next test removes the record.
+            // The record could not be removed now. The next credential test removes it.
             cause.addSuppressed(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

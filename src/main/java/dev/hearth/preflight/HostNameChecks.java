@@ -49,8 +49,8 @@ final class HostNameChecks {
     }
 
     /**
-     * Reports a lease outside the plan's DHCP range. Either it is a reservation, or the router's range is larger than
-     * the plan says.
+     * Reports a DHCP lease outside the DHCP range stated in the plan. Either the lease is a reservation, or the
+     * router's range is larger than the plan says.
      */
     private static CheckResult checkDhcpLease(SurveyedNode node) {
         AddressRange range = node.spec().addresses().lan().dhcp();

@@ -45,7 +45,7 @@ public final class LanScanner implements NetworkScanner {
     private static final Duration NAME_LOOKUP_TIMEOUT = Duration.ofSeconds(2);
     /** Limits the addresses that are probed at once, because home routers track every connection. */
     private static final int MAX_CONCURRENT_PROBES = 64;
-    /** A node's neighbour table holds 1024 entries (gc_thresh3 in arp(7)). */
+    /** Stays well below the 1024 entries that a node's ARP table holds (gc_thresh3 in arp(7)). */
     private static final int MAX_TARGETS_PER_NODE = 512;
 
     private final LocalNetwork network;
@@ -73,7 +73,8 @@ public final class LanScanner implements NetworkScanner {
         probes.forEach(result -> result.ifPresent(sighting -> found.put(sighting.address(), sighting)));
         Map<Ipv4, String> macs = readNeighbourTable();
         if (targets.stream().anyMatch(target -> macs.containsKey(target) && !found.containsKey(target))) {
-            // A host that did not respond to the probe may have left since its table entry was created.
+            // Wait for stale ARP entries to expire. A host that did not respond to the probe may have left the network
+            // since its entry was created.
             Thread.sleep(network.neighborExpiry());
             macs.keySet().retainAll(readNeighbourTable().keySet());
         }
@@ -87,8 +88,8 @@ public final class LanScanner implements NetworkScanner {
         }
         NetworkScanResult occupancy =
                 NetworkScanResult.of(Parallel.mapAllAtOnce(List.copyOf(found.values()), this::withHostName));
-        // Skip nodes that were not found, which would time out, unless they are behind a jump host and therefore not
-        // visible from here.
+        // Skip nodes that the scan did not find, because connecting to them would time out. Nodes behind a jump host
+        // are not skipped, because the scan cannot see them.
         return occupancy
                 .merge(workstationLeases(targets))
                 .merge(scanFromNodes(
@@ -136,7 +137,7 @@ public final class LanScanner implements NetworkScanner {
                                         .toList());
                         return NodeLanObservations.collect(node, facts, wanted::contains, surveyTime);
                     } catch (ProblemException e) {
-                        // The preflight checks report the node's problem.
+                        // Ignore the failure here. The preflight checks report why the node is inaccessible.
                         return NetworkScanResult.NONE;
                     }
                 })

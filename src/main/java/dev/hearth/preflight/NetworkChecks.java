@@ -157,7 +157,10 @@ final class NetworkChecks {
                         ProblemCode.PREFLIGHT_DNS_WILDCARD, String.join(", ", wildcardDomains), "NXDOMAIN");
     }
 
-    /** A single address that pods cannot use makes k3s ignore the whole list (its isValidResolvConf). */
+    /**
+     * Returns whether pods can use all of the DNS servers. A single unusable address makes k3s ignore the whole list
+     * (isValidResolvConf in the k3s source).
+     */
     private static boolean isUsableByPods(List<String> servers) {
         return !servers.isEmpty()
                 && servers.stream()

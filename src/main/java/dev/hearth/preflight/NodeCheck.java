@@ -10,8 +10,8 @@ import java.util.function.Function;
  */
 record NodeCheck(String id, Function<SurveyedNode, CheckResult> evaluator) {
     /**
-     * Creates a check that only new nodes must pass. On a cluster member its warning is informational, so that it does
-     * not block a repair.
+     * Creates a check that only new nodes must pass. On a node that is already in the cluster, a warning from the check
+     * is downgraded to informational, so that it does not block a repair.
      */
     static NodeCheck forNewNodes(String id, Function<SurveyedNode, CheckResult> evaluator) {
         return new NodeCheck(

@@ -32,8 +32,8 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
     }
 
     /**
-     * Returns whether a server of the cluster holds the API address and this node is not a member. A partly built
-     * cluster does not hold the address yet.
+     * Returns whether the node is about to join a running cluster: it is not a member, and one of the cluster's servers
+     * holds the API server address. In a partly built cluster, no server holds that address yet.
      */
     static boolean isJoining(SurveyedNode node, List<SurveyedNode> nodes) {
         return !node.isClusterMember()
@@ -74,8 +74,8 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
     }
 
     /**
-     * Returns the ports to probe. Omits VXLAN if this cluster's k3s has bound it, because it never responds and every
-     * node would wait for the timeout.
+     * Returns the ports to probe. Omits the VXLAN port if this cluster's k3s already uses it on the target, because the
+     * kernel's VXLAN socket never responds and every node would wait for the timeout.
      */
     private static List<String> requiredPorts(NodeSpec source, SurveyedNode to) {
         List<String> ports = new ArrayList<>(
@@ -139,10 +139,11 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
     }
 
     /**
-     * Checks that full-size packets get through.
+     * Checks that packets of the full MTU size get through.
      *
-     * <p>No node responds to a new node's probes when all others run k3s. Their probes to the new node count instead,
-     * provided that all arrived and match its MTU.
+     * <p>A new node cannot run this probe if all other nodes run k3s, because they do not respond to it. In that case
+     * the probes from those nodes to the new node are used instead, provided that all of them arrived and had the size
+     * of the new node's MTU.
      *
      * @param all the results of all nodes
      */

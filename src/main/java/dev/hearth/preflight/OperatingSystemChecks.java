@@ -90,8 +90,8 @@ final class OperatingSystemChecks {
                 .contains(virt)) {
             return CheckResult.ok(virt);
         }
-        // On an imported node the kubelet may be configured to work without /dev/kmsg, and where k3s is running it
-        // evidently does.
+        // A missing /dev/kmsg is tolerated on an imported node, whose kubelet may be configured to work without it, and
+        // on a node where k3s is running, whose kubelet evidently does.
         return node.survey().first("os.kmsg").isPresent()
                         && !node.node().adopted()
                         && !node.facts().k3s().active()
@@ -113,7 +113,10 @@ final class OperatingSystemChecks {
                 : CheckResult.shouldFix(ProblemCode.PREFLIGHT_KERNEL_OLD, kernel, "5.4");
     }
 
-    /** Hearth uses absolute paths, but users who type {@code sudo k3s} do not. */
+    /**
+     * Checks that sudo's search path includes the k3s binary. Hearth uses absolute paths, but users who type
+     * {@code sudo k3s} depend on the search path.
+     */
     private static CheckResult checkSudoPath(SurveyedNode node) {
         Optional<String> path = node.survey().first("sudo.path");
         return path.map(folders -> List.of(folders.split(":")).contains("/usr/local/bin")
@@ -144,7 +147,7 @@ final class OperatingSystemChecks {
                 : CheckResult.ok(parser);
     }
 
-    /** Checks settings that k3s does not set itself and that break the VIP or container keyrings. */
+    /** Checks for sysctl values that k3s does not set itself and that would break the VIP or container keyrings. */
     private static CheckResult checkSysctls(SurveyedNode node) {
         List<String> bad = new ArrayList<>();
         node.facts()
@@ -198,7 +201,7 @@ final class OperatingSystemChecks {
                         String.join(", ", REQUIRED_CGROUP_CONTROLLERS));
     }
 
-    /** Versions 1.8.0 to 1.8.4 lose rules in nft mode (k3s documentation, "Known Issues"). */
+    /** Checks for iptables 1.8.0 to 1.8.4, which lose rules in nft mode (k3s documentation, "Known Issues"). */
     private static CheckResult checkIptables(SurveyedNode node) {
         String version = node.survey().first("os.iptables").orElse("");
         Matcher parts = VERSION.matcher(version.replace("iptables v", ""));
@@ -255,8 +258,8 @@ final class OperatingSystemChecks {
     }
 
     /**
-     * This is only informational in a running cluster, which would lose quorum if the user rebooted all servers to pass
-     * the check.
+     * Checks for a pending reboot. In a running cluster the finding is only informational, because the cluster would
+     * lose quorum if the user rebooted all servers to pass the check.
      */
     private static CheckResult checkPendingReboot(SurveyedNode node) {
         return node.survey()
@@ -266,8 +269,8 @@ final class OperatingSystemChecks {
     }
 
     /**
-     * logind reports the action on external power only if it was set explicitly; otherwise the action on battery
-     * applies (logind.conf(5)).
+     * Checks what a laptop does when its lid is closed. logind reports the action for external power only if it was set
+     * explicitly; otherwise the action for battery power applies (logind.conf(5)).
      */
     private static CheckResult checkLidSwitch(SurveyedNode node) {
         List<String[]> switches = node.survey().fields("os.lid");

@@ -126,8 +126,8 @@ final class RemediationOffers {
     }
 
     /**
-     * Returns the node's own remediation if its clock is not synchronized. Otherwise the other nodes' clocks are wrong,
-     * and theirs are returned.
+     * Returns the time synchronization remediation for the node if its clock is not synchronized. If it is
+     * synchronized, the other nodes' clocks are the wrong ones, and their remediations are returned instead.
      */
     private List<RemediationOffer> clockOffers(String node) {
         List<RemediationOffer> timeSyncOffers = allOffers.stream()
@@ -139,7 +139,10 @@ final class RemediationOffers {
         return nodeOffers.isEmpty() ? timeSyncOffers : nodeOffers;
     }
 
-    /** Returns the remediations for a stale VIP, provided that only nodes with that leftover answer for it. */
+    /**
+     * Returns the remediations that remove a stale VIP, provided that every device that answers ARP for the VIP is a
+     * node with such a remediation.
+     */
     private List<RemediationOffer> vipOffers() {
         List<RemediationOffer> staleVipOffers = allOffers.stream()
                 .filter(offer -> offer.remediation() == Remediation.OLD_VIP)

@@ -74,8 +74,8 @@ final class ResourceChecks {
     }
 
     /**
-     * The overlay snapshots of containerd and the locks of etcd do not work on these file systems. ZFS supports
-     * overlays from version 2.2 (its release notes).
+     * Rejects file systems on which containerd's overlay snapshots or etcd's locks do not work. ZFS supports overlays
+     * from version 2.2 (its release notes).
      */
     private static CheckResult checkFileSystem(SurveyedNode node) {
         Optional<String> kind = diskField(node, 2);

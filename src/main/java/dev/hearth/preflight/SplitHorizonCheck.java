@@ -20,8 +20,8 @@ final class SplitHorizonCheck {
      * Returns a warning if the local resolver does not see the test record.
      *
      * @param value the value that all authoritative servers return
-     * @param resolved the values from the workstation's resolver; a cached value from an earlier test also proves that
-     *     it queries the public DNS
+     * @param resolved the values from the workstation's resolver; a cached value from an earlier test is accepted too,
+     *     because it also proves that the resolver queries the public DNS
      */
     static Optional<Problem> check(String name, String value, List<String> resolved) {
         if (resolved.stream().anyMatch(text -> text.startsWith(DnsCredentialVerifier.TEST_RECORD_PREFIX))) {

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs the preflight checks over SSH. All nodes are surveyed in parallel, then probe each other, and the results are
- * evaluated by the lists of checks.
+ * Runs the preflight checks over SSH. A script first collects the facts of all nodes in parallel (the survey). The
+ * nodes then probe each other's ports, and the checks evaluate the results.
  */
 public final class SshPreflight implements Preflight {
     private static final List<String> IMAGE_HOSTS =
@@ -39,7 +39,7 @@ public final class SshPreflight implements Preflight {
                     ResourceChecks.ALL,
                     NetworkChecks.ALL,
                     LanInterfaceChecks.ALL,
-                    LeftoverChecks.ALL)
+                    PreviousInstallChecks.ALL)
             .flatMap(List::stream)
             .toList();
     private final RemoteHosts hosts;
@@ -59,7 +59,7 @@ public final class SshPreflight implements Preflight {
         List<Unreachable> unreachableNodes = new ArrayList<>();
         for (SurveyResult result : Parallel.mapAllAtOnce(spec.nodes(), node -> survey(spec, node))) {
             switch (result) {
-                // If it cannot create a temporary file, the survey ends before collecting anything else.
+                // If the survey script cannot create a temporary file, it exits before collecting any other facts.
                 case Reachable(SurveyedNode surveyed)
                 when surveyed.survey().all("shell.tmp").contains("no") ->
                     findings.add(surveyed.evaluate(OperatingSystemChecks.READ_ONLY));
@@ -110,12 +110,15 @@ public final class SshPreflight implements Preflight {
         RemediationOffers offers = RemediationOffers.collect(surveyedNodes, connectivity, findings, hosts);
         findings.replaceAll(offers::attachTo);
         return new Report(
-                clock.instant(), findings, observedOccupancy(spec, surveyedNodes), NodeLinks.collect(connectivity));
+                clock.instant(),
+                findings,
+                observedOccupancy(spec, surveyedNodes),
+                NodeLinkSummaries.collect(connectivity));
     }
 
     /**
-     * Returns whether a node is a server of this cluster. An existing cluster can do without an offline node if the
-     * user accepts that; a new cluster cannot.
+     * Returns whether a node is a server of this cluster, which shows that the cluster exists. In an existing cluster
+     * the user may accept an offline node and continue; in a new cluster that is not allowed.
      */
     private static boolean isServerOfCluster(ClusterSpec spec, NodeFacts.ExistingK3s k3s) {
         return k3s.hasServerData() && k3s.cluster().filter(spec.name()::equals).isPresent();
@@ -130,15 +133,15 @@ public final class SshPreflight implements Preflight {
             double nodeTime = facts.raw().number("time.now").orElse(start.toEpochMilli() / 1000.0);
             Duration offset = Duration.ofMillis(Math.round(nodeTime * 1000) - start.toEpochMilli());
             return new Reachable(new SurveyedNode(
-                    spec, node, facts, new ClockReading(offset, Duration.between(start, clock.instant()))));
+                    spec, node, facts, new NodeClockOffset(offset, Duration.between(start, clock.instant()))));
         } catch (ProblemException e) {
             return new Unreachable(node, e.problem());
         }
     }
 
     /**
-     * Runs the second and last round of commands. It needs all nodes at once, because each listens while the others
-     * probe.
+     * Runs the port probes between the nodes, which is the second and last SSH command on each node. All nodes must run
+     * it at the same time, because each listens while the others probe.
      */
     private List<NodeConnectivity> probeConnectivity(List<SurveyedNode> surveyedNodes) throws InterruptedException {
         return Parallel.mapAllAtOnce(

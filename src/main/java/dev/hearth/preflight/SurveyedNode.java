@@ -8,8 +8,8 @@ import dev.hearth.node.NodeFacts;
 import dev.hearth.node.ScriptOutput;
 import dev.hearth.port.Preflight.Finding;
 
-/** A node and the results of its survey. */
-record SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, ClockReading clock) {
+/** A node and the facts that the preflight survey script collected on it. */
+record SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, NodeClockOffset clock) {
     ScriptOutput survey() {
         return facts.raw();
     }
@@ -32,8 +32,8 @@ record SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, ClockReadi
     }
 
     /**
-     * Returns whether the node belongs to this cluster or has started to join it. If so, traces of k3s are not
-     * findings.
+     * Returns whether the node belongs to this cluster or has started to join it. If so, existing k3s files and
+     * processes are expected and are not reported.
      */
     boolean isClusterMember() {
         return node.adopted()

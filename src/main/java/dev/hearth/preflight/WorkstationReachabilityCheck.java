@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Checks that the workstation can reach the servers' API port. Hearth connects to it without SSH, and therefore without
- * the jump host.
+ * Checks that the workstation can reach the servers' API port. Hearth connects to that port directly, not through SSH
+ * or a jump host.
  *
  * <p>Before k3s is installed, a server refuses the connection; a timeout indicates a firewall in between.
  */

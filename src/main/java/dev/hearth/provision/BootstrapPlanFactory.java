@@ -16,9 +16,9 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.provision.argocd.ArgoCdSteps;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
-import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.component.InstallContext;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptLabels;
@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 public final class BootstrapPlanFactory {
     private BootstrapPlanFactory() {}
 
-    public static Plan plan(ClusterSpec spec, Releases releases, StepPorts basePorts, ExternalServices services) {
+    public static Plan plan(ClusterSpec spec, Releases releases, StepPorts basePorts, DnsGitAndRecoveryPorts services) {
         return plan(Components.ALL, spec, releases, basePorts, services);
     }
 
@@ -51,13 +51,17 @@ public final class BootstrapPlanFactory {
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            ExternalServices services) {
+            DnsGitAndRecoveryPorts services) {
         return Plan.of(
                 createSteps(components, spec, releases, basePorts, services, false), spec.order() == StepOrder.KEEP);
     }
 
-    /** Returns the same plan for an existing cluster. It changes nothing if no cluster is found. */
-    public static Plan repairPlan(ClusterSpec spec, Releases releases, StepPorts basePorts, ExternalServices services) {
+    /**
+     * Returns the bootstrap plan for repairing an existing cluster. If no cluster is found, the plan changes nothing
+     * instead of creating one.
+     */
+    public static Plan repairPlan(
+            ClusterSpec spec, Releases releases, StepPorts basePorts, DnsGitAndRecoveryPorts services) {
         Set<StepId> probeSteps = Stream.concat(
                         spec.nodes().stream().flatMap(node -> Stream.of(StepIds.connect(node), StepIds.facts(node))),
                         Stream.of(StepIds.DETECT_CLUSTER))
@@ -73,14 +77,14 @@ public final class BootstrapPlanFactory {
      * Returns the plan for a new cluster as a shell script that runs without Hearth.
      *
      * @param header the comment block at the top of the script
-     * @throws ProblemException EXPORT_ADOPTED; EXPORT_MENDS, because remediation depends on the node's state; or any
-     *     problem that prevents building the manifests
+     * @throws ProblemException EXPORT_ADOPTED for an imported cluster; EXPORT_MENDS if the plan includes remediations,
+     *     which depend on each node's state; or any problem that prevents building the manifests
      */
     public static String exportScript(
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            ExternalServices services,
+            DnsGitAndRecoveryPorts services,
             String header,
             ScriptLabels labels)
             throws ProblemException, InterruptedException {
@@ -109,7 +113,7 @@ public final class BootstrapPlanFactory {
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            ExternalServices services,
+            DnsGitAndRecoveryPorts services,
             boolean requireExisting) {
         List<Component> planned = components.planned(spec, releases);
         List<GitOpsApplication> applications = planned.stream()
@@ -152,7 +156,7 @@ public final class BootstrapPlanFactory {
     }
 
     /** Returns one pre-pull step per node. Each node pulls images while the others join. */
-    private static List<Step> imagePullSteps(ClusterSpec spec, List<ImageSource> sources, StepPorts ports) {
+    private static List<Step> imagePullSteps(ClusterSpec spec, List<ImagePrePullSource> sources, StepPorts ports) {
         return spec.nodes().stream()
                 .<Step>map(node -> new PullImagesStep(
                         spec,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
@@ -19,7 +19,7 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
-import dev.hearth.provision.step.TransferReports;
+import dev.hearth.provision.step.TransferMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,8 @@ public final class DownloadManifestsStep implements Step, ScriptExportable {
                 ? ProbeResult.satisfied(MessageKey.FILES_CACHED.of(
                         downloads.size(),
                         countByProvenance.entrySet().stream()
-                                .map(entry -> Message.words(entry.getValue(), TransferReports.describe(entry.getKey())))
+                                .map(entry -> LocalizableMessage.words(
+                                        entry.getValue(), TransferMessages.describe(entry.getKey())))
                                 .toList()))
                 : new ProbeResult.Needed(MessageKey.FILES_NOT_CACHED.of(changes.size(), downloads.size()), changes);
     }

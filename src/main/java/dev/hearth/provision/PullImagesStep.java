@@ -4,7 +4,7 @@ package dev.hearth.provision;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -20,7 +20,7 @@ import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeCommands;
 import dev.hearth.port.KubernetesObjects;
-import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.UpstreamManifests;
@@ -43,7 +43,7 @@ public final class PullImagesStep implements Step {
     private final ClusterSpec spec;
     private final NodeSpec node;
     private final StepId runtimeReady;
-    private final List<ImageSource> sources;
+    private final List<ImagePrePullSource> sources;
     private final StepPorts ports;
 
     /**
@@ -52,7 +52,7 @@ public final class PullImagesStep implements Step {
      * @param runtimeReady the step after which the node can run containers
      */
     public PullImagesStep(
-            ClusterSpec spec, NodeSpec node, StepId runtimeReady, List<ImageSource> sources, StepPorts ports) {
+            ClusterSpec spec, NodeSpec node, StepId runtimeReady, List<ImagePrePullSource> sources, StepPorts ports) {
         this.spec = spec;
         this.node = node;
         this.runtimeReady = runtimeReady;
@@ -98,14 +98,15 @@ public final class PullImagesStep implements Step {
         Set<String> required = requiredImages(context);
         int done = 0;
         for (String image : required) {
-            context.reportProgress((double) done++ / required.size(), Message.verbatim(image));
+            context.reportProgress((double) done++ / required.size(), LocalizableMessage.verbatim(image));
             try {
                 shell.runChecked(NodeCommands.pullImage(image));
                 context.log(MessageKey.IMAGE_PULLED.of(image));
             } catch (ProblemException e) {
                 context.log(MessageKey.IMAGE_PULL_FAILED.of(
                         image,
-                        Message.words(e.problem().code().id(), e.problem().detail())));
+                        LocalizableMessage.words(
+                                e.problem().code().id(), e.problem().detail())));
             }
         }
     }
@@ -115,7 +116,7 @@ public final class PullImagesStep implements Step {
                 .open(spec.addresses().vip().toString(), context.require(OutputKeys.KUBECONFIG))
                 .objects();
         Set<String> required = new TreeSet<>();
-        for (ImageSource source : sources) {
+        for (ImagePrePullSource source : sources) {
             List<KubernetesManifest> workloads = new UpstreamManifests(ports.artifacts(), source.manifest())
                     .manifests(
                             source.namespace(),
@@ -130,7 +131,10 @@ public final class PullImagesStep implements Step {
         return required;
     }
 
-    /** Returns whether any of the workloads exists. One is enough, because they are applied together. */
+    /**
+     * Returns whether the component is installed. One existing workload is enough to tell, because the workloads are
+     * applied together.
+     */
     private static boolean isInstalled(List<KubernetesManifest> workloads, KubernetesObjects objects)
             throws ProblemException, InterruptedException {
         for (KubernetesManifest workload : workloads) {

@@ -14,8 +14,9 @@ import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Implements upstream's HybridEncrypt and HybridDecrypt (pkg/crypto/crypto.go). The format is the length of the RSA
- * part in two bytes, the session key encrypted with RSA-OAEP, and the value encrypted with AES-GCM under that key.
+ * Implements HybridEncrypt and HybridDecrypt of Sealed Secrets (its pkg/crypto/crypto.go). The format is the length of
+ * the RSA part in two bytes, the session key encrypted with RSA-OAEP, and the value encrypted with AES-GCM under that
+ * key.
  */
 final class HybridCipher {
     private static final int LENGTH_BYTES = 2;
@@ -38,7 +39,7 @@ final class HybridCipher {
                     .put(aes)
                     .array();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has RSA-OAEP and AES-GCM", e);
+            throw new IllegalStateException("RSA-OAEP or AES-GCM is not available in this JVM", e);
         } finally {
             Arrays.fill(sessionKey, (byte) 0);
         }
@@ -55,7 +56,7 @@ final class HybridCipher {
                 ? sealed.length
                 : Short.toUnsignedInt(ByteBuffer.wrap(sealed).getShort());
         if (sealed.length < LENGTH_BYTES + length) {
-            throw new GeneralSecurityException("too short");
+            throw new GeneralSecurityException("The sealed value is too short");
         }
         byte[] sessionKey = rsaCipher(Cipher.DECRYPT_MODE, privateKey, label).doFinal(sealed, LENGTH_BYTES, length);
         try {

@@ -63,9 +63,9 @@ public final class SealingCertificate {
                     instanceof RSAPublicKey key) {
                 return new SealingCertificate(encoded, key, notBefore, notAfter);
             }
-            throw new IllegalArgumentException("a certificate without an RSA key");
+            throw new IllegalArgumentException("The certificate does not contain an RSA public key");
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("a certificate without an RSA key", e);
+            throw new IllegalArgumentException("The certificate does not contain an RSA public key", e);
         }
     }
 
@@ -82,7 +82,7 @@ public final class SealingCertificate {
             return LocalDateTime.parse(text, DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT))
                     .toInstant(ZoneOffset.UTC);
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("no time of a certificate", e);
+            throw new IllegalArgumentException("Invalid validity date in the certificate", e);
         }
     }
 

@@ -16,8 +16,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A sealing key pair. Anyone who has it can decrypt everything that was sealed for it. {@code toString} prints only the
- * certificate.
+ * A Sealed Secrets key pair. Anyone who has it can decrypt everything that was sealed for it. {@code toString} prints
+ * only the certificate.
  */
 public final class SealingKey {
     /** The key size that upstream uses. */
@@ -26,7 +26,10 @@ public final class SealingKey {
     public static final int SIMULATION_BITS = 1024;
     /** Matches upstream's {@code --key-ttl}. */
     private static final Duration VALIDITY = Duration.ofDays(3650);
-    /** Allows for clock skew, because the controller ignores keys that are not valid yet. */
+    /**
+     * How far a new certificate is backdated. This allows for clock skew, because the controller ignores keys that are
+     * not valid yet.
+     */
     private static final Duration BACKDATING = Duration.ofHours(1);
 
     private static final byte[] RSA_ALGORITHM_ID =
@@ -56,7 +59,7 @@ public final class SealingKey {
                     SealingCertificate.parse(new PemBlock("CERTIFICATE", certificate).encode()),
                     (RSAPrivateKey) keys.getPrivate());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java makes RSA keys", e);
+            throw new IllegalStateException("Failed to generate an RSA key", e);
         }
     }
 
@@ -79,7 +82,7 @@ public final class SealingKey {
         SealingCertificate parsed = SealingCertificate.parse(certificate.revealText());
         RSAPrivateKey key = parsePrivateKey(PemBlock.parseFirst(privateKey.revealText()));
         if (!key.getModulus().equals(parsed.publicKey().getModulus())) {
-            throw new IllegalArgumentException("key and certificate do not belong together");
+            throw new IllegalArgumentException("The private key does not match the certificate");
         }
         return new SealingKey(parsed, key);
     }
@@ -93,7 +96,7 @@ public final class SealingKey {
             return (RSAPrivateKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
             // The cause is omitted because its message may quote the key.
-            throw new IllegalArgumentException("no RSA private key");
+            throw new IllegalArgumentException("Invalid RSA private key");
         }
     }
 

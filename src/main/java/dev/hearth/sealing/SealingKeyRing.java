@@ -23,7 +23,7 @@ public final class SealingKeyRing {
      */
     public SealingKeyRing(Collection<SealingKey> keys) {
         if (keys.isEmpty()) {
-            throw new IllegalArgumentException("no sealing key");
+            throw new IllegalArgumentException("At least one sealing key is required");
         }
         all = keys.stream().sorted(NEWEST_FIRST).toList();
     }

@@ -29,7 +29,10 @@ public enum SealingScope {
         };
     }
 
-    /** Returns the scope of a SealedSecret from its annotations. As upstream, cluster-wide takes precedence. */
+    /**
+     * Returns the scope of a SealedSecret from its annotations. If both are set, cluster-wide takes precedence over
+     * namespace-wide, as in Sealed Secrets itself.
+     */
     public static SealingScope of(Map<String, String> annotations) {
         if ("true".equals(annotations.get(PREFIX + "cluster-wide"))) {
             return CLUSTER_WIDE;

@@ -12,7 +12,7 @@ import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.port.NodeWatch;
-import dev.hearth.simulator.model.SimulatedAdmission;
+import dev.hearth.simulator.model.SimulatedAdmissionWebhooks;
 import dev.hearth.simulator.model.SimulatedClusterObjects;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedWorld;
@@ -78,7 +78,7 @@ public final class SimulatedClusterApi implements KubernetesApi {
     @Override
     public void apply(KubernetesManifest manifest) throws ProblemException, InterruptedException {
         call((cluster, node, now) -> {
-            SimulatedAdmission.admit(manifest, cluster, node, now);
+            SimulatedAdmissionWebhooks.admit(manifest, cluster, node, now);
             cluster.objectStore().apply(manifest, now);
             return manifest;
         });

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The simulated Git remotes. Every URL in a plan leads to the same repository. */
+/** The simulated Git remotes. Every URL in a plan refers to the same repository. */
 final class SimulatedGitRemotes implements GitRemoteFactory {
     private static final Duration ROUND_TRIP = Duration.ofMillis(400);
     private final SimulatedWorld world;

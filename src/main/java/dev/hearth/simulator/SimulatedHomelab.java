@@ -24,7 +24,7 @@ import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.simulator.model.SimulatedArtifacts;
+import dev.hearth.simulator.model.SimulatedArtifactRepository;
 import dev.hearth.simulator.model.SimulatedNetwork;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedWorld;
@@ -41,8 +41,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A simulated homelab behind the ports, with four empty nodes: node1 to node4 at 192.168.5.11 to .14, where the fourth
- * is a spare. The real steps run on it unchanged; only time passes faster.
+ * Simulated implementations of all ports, representing a homelab with four empty nodes: node1 to node4 at 192.168.5.11
+ * to .14, where the fourth is a spare. The real steps run on it unchanged; only time passes faster.
  */
 public final class SimulatedHomelab {
     /** The SSH user on every node. */
@@ -60,7 +60,7 @@ public final class SimulatedHomelab {
     private final EngineClock clock;
     private final SimulatedWorld world;
     private final SimulatedSecretStore secrets = new SimulatedSecretStore();
-    private final SimulatedArtifacts artifacts;
+    private final SimulatedArtifactRepository artifacts;
     private final RemoteHosts hosts;
     private final KubeconfigStore kubeconfigs;
     private final SimulatedClusterStore clusters;
@@ -86,7 +86,7 @@ public final class SimulatedHomelab {
                         .mapToObj(i -> new SimulatedNode("node" + i, Ipv4.of("192.168.5.1" + i)))
                         .toList());
         world.setContestedVip(VIP);
-        artifacts = new SimulatedArtifacts(world, folder.resolve("downloads"), releases);
+        artifacts = new SimulatedArtifactRepository(world, folder.resolve("downloads"), releases);
         hosts = new SimulatedRemoteHosts(world, secrets, artifacts);
         kubeconfigs = new SimulatedKubeconfigs(HOME);
         recoveryKits = new SimulatedRecoveryKits(world);
@@ -121,7 +121,10 @@ public final class SimulatedHomelab {
         return clock;
     }
 
-    /** Directs VIP faults at the existing cluster's VIP, or at this plan's VIP if there is no cluster. */
+    /**
+     * Selects the IP address that simulated VIP conflicts occupy: the existing cluster's VIP, or the given plan's VIP
+     * if there is no cluster.
+     */
     public void targetVipOf(ClusterDraft plan) {
         world.withLock(now -> {
             effectiveVip(plan).ifPresent(world::setContestedVip);
@@ -159,13 +162,14 @@ public final class SimulatedHomelab {
         return world.withLock(now -> world.canInject(fault, now));
     }
 
-    /** Provides a DNS credential whenever none has been entered, so that Practice users need not invent one. */
+    /** Provides a DNS credential whenever none has been entered, so that users of Practice mode need not invent one. */
     public void provideDefaultDnsCredential() {
         secrets.provideDefaultDnsCredential();
     }
 
     /**
-     * Returns a field on the page where a fault takes effect, or empty if the default plan encounters the fault anyway.
+     * Returns a field on the wizard page whose settings trigger the fault, or empty if the default plan triggers it
+     * anyway.
      */
     public Optional<FieldPath> relatedField(SimulatedFault fault) {
         return FaultScenarios.relatedField(fault);
@@ -179,7 +183,7 @@ public final class SimulatedHomelab {
         return FaultScenarios.prepareDraft(fault, draft);
     }
 
-    /** Returns whether a fault is active. Never blocks, because the window calls it constantly. */
+    /** Returns whether a fault is active. Never blocks, because the UI calls it frequently. */
     public boolean hasFault(SimulatedFault fault) {
         return world.hasFault(fault);
     }
@@ -249,7 +253,9 @@ public final class SimulatedHomelab {
         });
     }
 
-    /** Returns the state behind the ports, for setting up a scenario directly. */
+    /**
+     * Returns the simulator's internal state, so that a scenario can be set up directly rather than through the ports.
+     */
     public SimulatedWorld world() {
         return world;
     }
@@ -287,7 +293,7 @@ public final class SimulatedHomelab {
         return new SimulatedNameServers(world);
     }
 
-    public SimulatedArtifacts artifacts() {
+    public SimulatedArtifactRepository artifacts() {
         return artifacts;
     }
 
@@ -305,7 +311,7 @@ public final class SimulatedHomelab {
         return kubeconfigs;
     }
 
-    /** Returns the nominal path of a cluster's kubeconfig. */
+    /** Returns the path that is displayed for a cluster's kubeconfig. No file is written there. */
     public Path kubeconfig(String cluster) {
         return HOME.resolve(Path.of(".local", "share", "hearth", "clusters", cluster, "kubeconfig"));
     }

@@ -14,7 +14,7 @@ import dev.hearth.port.RemoteHost;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.TransferListener;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.simulator.model.SimulatedArtifacts;
+import dev.hearth.simulator.model.SimulatedArtifactRepository;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedShell;
 import dev.hearth.simulator.model.SimulatedWorld;
@@ -38,14 +38,14 @@ final class SimulatedRemoteHost implements RemoteHost {
     private final SimulatedNode node;
     private final SshAccess access;
     private final SecretStore secrets;
-    private final SimulatedArtifacts artifacts;
+    private final SimulatedArtifactRepository artifacts;
 
     SimulatedRemoteHost(
             SimulatedWorld world,
             SimulatedNode node,
             SshAccess access,
             SecretStore secrets,
-            SimulatedArtifacts artifacts) {
+            SimulatedArtifactRepository artifacts) {
         this.world = world;
         this.node = node;
         this.access = access;
@@ -119,7 +119,10 @@ final class SimulatedRemoteHost implements RemoteHost {
         });
     }
 
-    /** Verifies the sudo password. Only root needs no sudo, and the simulated nodes require a password for it. */
+    /**
+     * Verifies the sudo password. Every user except root needs sudo, and the simulated nodes require a password for
+     * sudo.
+     */
     private void checkSudoPassword() throws ProblemException {
         Map<String, String> problemArgs = Map.of("host", access.host(), "user", access.user());
         Optional<Secret> password = Optional.ofNullable(access.sudoPassword()).flatMap(secrets::find);

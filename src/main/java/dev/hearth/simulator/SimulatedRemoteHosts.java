@@ -14,7 +14,7 @@ import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SshHostKey;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.simulator.model.SimulatedArtifacts;
+import dev.hearth.simulator.model.SimulatedArtifactRepository;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.charset.StandardCharsets;
@@ -40,12 +40,12 @@ final class SimulatedRemoteHosts implements RemoteHosts {
 
     private final SimulatedWorld world;
     private final SecretStore secrets;
-    private final SimulatedArtifacts artifacts;
+    private final SimulatedArtifactRepository artifacts;
     private final Map<String, String> pinned = new ConcurrentHashMap<>();
     /** The identity of the machine at each connected destination. A connection ends when the machine is replaced. */
     private final Map<String, String> connections = new ConcurrentHashMap<>();
 
-    SimulatedRemoteHosts(SimulatedWorld world, SecretStore secrets, SimulatedArtifacts artifacts) {
+    SimulatedRemoteHosts(SimulatedWorld world, SecretStore secrets, SimulatedArtifactRepository artifacts) {
         this.world = world;
         this.secrets = secrets;
         this.artifacts = artifacts;

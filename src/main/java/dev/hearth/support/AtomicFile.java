@@ -128,8 +128,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Returns whether the file system supports POSIX permissions. It does not query the mount point, which may be
-     * unavailable in a chroot or container.
+     * Returns whether the file system supports POSIX permissions. The check avoids querying the mount point, which may
+     * be unavailable in a chroot or container.
      */
     public static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");

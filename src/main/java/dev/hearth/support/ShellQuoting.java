@@ -40,7 +40,7 @@ public final class ShellQuoting {
             switch (c) {
                 case '\'' -> quoted.append("'\\''");
                 case '\\' -> quoted.append("'\\\\'");
-                case '\0' -> throw new IllegalArgumentException("no argument can hold a NUL character");
+                case '\0' -> throw new IllegalArgumentException("A shell argument must not contain a NUL character");
                 default -> quoted.append(c);
             }
         }

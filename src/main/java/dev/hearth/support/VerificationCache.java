@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Caches successful verifications, keyed by a SHA-256 (64 hex digits) of all their inputs, so an entry can never become
- * wrong. Repeating a verification takes seconds, and a lost entry costs that time only once. Implementations are
- * thread-safe.
+ * stale. Repeating a verification takes seconds. If an entry is lost, the verification is simply repeated once.
+ * Implementations are thread-safe.
  */
 public interface VerificationCache {
     boolean contains(String key);

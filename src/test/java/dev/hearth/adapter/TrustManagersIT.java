@@ -48,7 +48,10 @@ class TrustManagersIT {
                 .containsAll(SystemCertificates.load(SystemCertificates.LOCATIONS)));
     }
 
-    /** Argo CD does not know the workstation's CAs. */
+    /**
+     * Argo CD does not have the workstation's CAs, so Hearth must not trust them either for a host that both connect
+     * to.
+     */
     @Test
     void planTrustManagerIgnoresSystemCas() throws Exception {
         assertEquals(jdkDefaultCas(), Set.of(TrustManagers.forPlan("").getAcceptedIssuers()));

@@ -9,6 +9,6 @@ public final class FailingGitRemotes {
     private FailingGitRemotes() {}
 
     public static GitRemoteFactory of(GitRemoteFactory remotes, Problem problem) {
-        return new FailFastGitRemotes(remotes, problem);
+        return new FailFastGitRemoteFactory(remotes, problem);
     }
 }

@@ -27,7 +27,8 @@ class AccessInstructionsIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("apply", plan));
         assertTrue(
                 out.toString().contains("Argo CD: https://argocd.home.arpa/\nTo reach these URLs from any device"),
-                "nothing was to be done, and the password was taken over: " + output());
+                "the instructions must also be printed when nothing changed and the admin password was deleted: "
+                        + output());
     }
 
     /** A URL is useless while its name does not resolve and the browser does not trust its CA. */

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests importing a cluster that Hearth built on a workstation that has no plan, kubeconfig or recovery kit for it. */
+/**
+ * Tests {@code hearth adopt} from a workstation that has no plan, kubeconfig or recovery kit for the cluster. The tests
+ * use Hearth to build the cluster first.
+ */
 @Timeout(120)
 class AdoptCommandIT extends AbstractCommandTest {
     @Test
@@ -65,8 +68,8 @@ class AdoptCommandIT extends AbstractCommandTest {
     }
 
     /**
-     * k3sup, k3s-ansible and {@code curl | sh} create such clusters: the nodes joined through the first server's own IP
-     * address.
+     * k3sup, k3s-ansible and {@code curl | sh} create clusters without a VIP: the nodes join through the first server's
+     * own IP address.
      */
     @Test
     void monitorsAndExpandsClusterWithoutVip() throws Exception {

@@ -57,13 +57,15 @@ class ApplicationStartupIT {
                 "-Dprism.order=sw",
                 "-Dhearth.measure=#recent"));
         try (BufferedReader out = hearth.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(String.valueOf(out.readLine()).startsWith("second-frame "), "the window was drawn");
+            assertTrue(String.valueOf(out.readLine()).startsWith("second-frame "), "the window must be rendered");
         } finally {
             hearth.destroy();
             assertTrue(hearth.waitFor(20, TimeUnit.SECONDS));
         }
         List<String> loaded = loadedClasses(log);
-        assertTrue(loaded.contains("dev.hearth.ui.page.welcome.WelcomePage"), "the log names what is loaded");
+        assertTrue(
+                loaded.contains("dev.hearth.ui.page.welcome.WelcomePage"),
+                "the class loading log must list the welcome page");
         assertEquals(
                 List.of(),
                 loaded.stream()
@@ -74,7 +76,7 @@ class ApplicationStartupIT {
                 loaded.stream()
                         .filter(name -> name.matches("dev\\.hearth\\.ui\\.page\\.(?!welcome)\\w+\\.\\w+Page"))
                         .toList(),
-                "pages are drawn when they are shown");
+                "other pages must not be loaded until they are shown");
     }
 
     @Test
@@ -85,9 +87,13 @@ class ApplicationStartupIT {
                 List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#network-subnet");
         Process hearth = start(headless, plan.toString());
         try (BufferedReader out = hearth.inputReader(StandardCharsets.UTF_8)) {
-            assertTrue(String.valueOf(out.readLine()).startsWith("second-frame "), "the plan's first page was drawn");
+            assertTrue(
+                    String.valueOf(out.readLine()).startsWith("second-frame "),
+                    "the first page of the plan must be rendered");
             Process secondLaunch = start(headless);
-            assertTrue(secondLaunch.waitFor(20, TimeUnit.SECONDS), "has no window of its own");
+            assertTrue(
+                    secondLaunch.waitFor(20, TimeUnit.SECONDS),
+                    "the second launch must exit instead of opening a window");
             assertEquals(0, secondLaunch.exitValue());
             assertTrue(hearth.isAlive());
         } finally {

@@ -65,7 +65,10 @@ class BusyClusterIT extends AbstractCommandTest {
             "add-node", plan, "--name", "node2", "--host", "192.168.5.12", "--accept-new-host-keys", "--no-diagnosis"
         };
         assertEquals(ExitCodes.FINDINGS, run(addNodeArgs), this::output);
-        assertEquals("node2", planned.getFirst(), "the recovery kit holds the plan with it");
+        assertEquals(
+                "node2",
+                planned.getFirst(),
+                "the stored plan must include the new node during the run, because the recovery kit contains that plan");
         assertEquals(before, Files.readString(Path.of(plan)));
         assertEquals(stored, adapters.clusters().load("practice"));
         writeLock = Optional.empty();

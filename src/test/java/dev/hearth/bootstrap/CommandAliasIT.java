@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandAliasIT extends AbstractCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"failover-test", "drill"})
-    void testsFailoverUnderBothNames(String command) throws Exception {
+    void runsFailoverTestUnderCommandNameAndAlias(String command) throws Exception {
         build(3, "control-plane");
         assertEquals(ExitCodes.OK, run(command, plan, "--json"), this::output);
         assertTrue(out.toString().contains("cluster/failover"), this::output);
@@ -23,7 +23,7 @@ class CommandAliasIT extends AbstractCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"replicas", "copies"})
-    void declinesSuggestionUnderBothNames(String command) throws Exception {
+    void declinesReplicaSuggestionUnderCommandNameAndAlias(String command) throws Exception {
         adapters.planFiles().write(adapters.initialDraft(), Path.of(plan));
         assertEquals(ExitCodes.OK, run(command, plan, "--ignore", "postgres"), this::output);
         assertEquals(

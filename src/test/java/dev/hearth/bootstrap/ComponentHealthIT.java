@@ -17,7 +17,7 @@ import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.simulator.data.FieldMaps;
+import dev.hearth.simulator.data.NestedMaps;
 import dev.hearth.simulator.data.SimulatedObjectStore;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Path;
@@ -250,7 +250,7 @@ class ComponentHealthIT extends AbstractCommandTest {
                 "apiVersion", ref.apiVersion(),
                 "kind", ref.kind(),
                 "metadata", Map.of("name", ref.name(), "namespace", ref.namespace()));
-        KubernetesManifest manifest = YamlDocuments.toManifest(FieldMaps.merge(identity, fields));
+        KubernetesManifest manifest = YamlDocuments.toManifest(NestedMaps.merge(identity, fields));
         Instant now = adapters.clock().instant();
         change(store -> {
             store.patch(manifest, now);

@@ -85,14 +85,15 @@ class ExportCommandIT extends AbstractCommandTest {
                 .orElseThrow()
                 .values();
         String password = Objects.requireNonNull(first.get("agent-token"));
-        assertTrue(password.matches("[0-9a-f]{32}"), "a new one");
+        assertTrue(password.matches("[0-9a-f]{32}"), "the script must generate a new agent token");
         assertEquals(password, second.get("agent-token"));
         assertEquals("K10aabbcc::server:the-servers-own", second.get("token"));
         assertEquals("K10aabbcc::node:" + password, agent.get("token"));
         assertEquals("sysctl\ninstall agent\nstart k3s-agent\n", fakeNodes.actions("node4"));
         for (String secret : List.of(password, "the-servers-own", "practice of node")) {
-            assertFalse(fakeNodes.log().contains(secret), "secrets are no arguments of ssh: " + secret);
-            assertFalse(result.out().contains(secret), "and nothing that is shown: " + secret);
+            assertFalse(
+                    fakeNodes.log().contains(secret), "a secret must not appear in the arguments of ssh: " + secret);
+            assertFalse(result.out().contains(secret), "a secret must not appear in the output: " + secret);
         }
         assertEquals(
                 """
@@ -117,11 +118,11 @@ class ExportCommandIT extends AbstractCommandTest {
                     client-key-data: a2V5
                 """,
                 Files.readString(folder.resolve("kubeconfig.yaml")),
-                "kubectl would run what a server's own names");
+                "the server's kubeconfig must be rewritten, because kubectl would run any command that it names");
 
         Map<String, String> before = captureState(fakeNodes);
         assertEquals(0, fakeNodes.run(script, PASSWORD_INPUT).exitCode());
-        assertEquals(before, captureState(fakeNodes), "the second time nothing is written, made anew or installed");
+        assertEquals(before, captureState(fakeNodes), "a second run must not write, regenerate or install anything");
     }
 
     @Test
@@ -196,7 +197,7 @@ class ExportCommandIT extends AbstractCommandTest {
                         .run(script, "practice of node\n")
                         .out()
                         .contains("sudo password for node2 (Enter reuses the previous one): \nCannot read the answer"),
-                "no machine is sent another's password unasked");
+                "a node must not be sent another node's password without a prompt");
         fakeNodes.occupyVip();
         FakeScriptNodes.ScriptResult result = fakeNodes.run(script, PASSWORD_INPUT);
         assertNotEquals(0, result.exitCode());
@@ -282,7 +283,9 @@ class ExportCommandIT extends AbstractCommandTest {
         script = folder.resolve("build.sh");
         assertEquals(ExitCodes.OK, runWithoutSecrets("export", plan, "--to", script.toString()), this::output);
         assertEquals(
-                ExitCodes.FAILED, runWithoutSecrets("export", plan, "--to", script.toString()), "it may be somebody's");
+                ExitCodes.FAILED,
+                runWithoutSecrets("export", plan, "--to", script.toString()),
+                "an existing file must not be overwritten");
         String text = Files.readString(script);
         Files.writeString(
                 script,

@@ -163,14 +163,14 @@ class FaultScenariosIT {
         adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         assertTrue(
                 preflightCodes(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS),
-                "the checks know it; whoever was looked at before is built on");
+                "preflight must detect the blocked port; the build below simulates checks that passed before the fault");
         assertEquals(Outcome.FAILED, apply(platform()));
         assertEquals(List.of(ProblemCode.WEBHOOK_SILENT), failureCodes(), this::describeFailures);
         assertTrue(
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepDone done
                                 && done.step().value().equals("node2/join-server")),
-                "the machines do talk");
+                "the blocked VXLAN port must not prevent a server from joining");
         RunEvent.StepFailed failed = events.stream()
                 .filter(RunEvent.StepFailed.class::isInstance)
                 .map(RunEvent.StepFailed.class::cast)
@@ -224,7 +224,7 @@ class FaultScenariosIT {
 
     @Test
     void detectsAndRepairsMissingTlsSan() throws Exception {
-        assertFalse(adapters.homelab().canInject(SimulatedFault.SAN_MISSING), "there is no cluster yet");
+        assertFalse(adapters.homelab().canInject(SimulatedFault.SAN_MISSING), "the fault needs an existing cluster");
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
         NodeSpec node4 = withFourthNode().nodes().getLast();
         assertEquals(List.of(), codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)));
@@ -233,7 +233,7 @@ class FaultScenariosIT {
         assertEquals(
                 List.of(),
                 codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)),
-                "an adopted cluster has no kubeconfig here yet");
+                "the check must work without a local kubeconfig, as with a newly imported cluster");
         adapters.kubeconfigs().merge(adapters.kubeconfig("practice"), "practice", kubeconfig);
         adapters.homelab().setFault(SimulatedFault.SAN_MISSING, true);
         while (!codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4))
@@ -245,12 +245,12 @@ class FaultScenariosIT {
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepDone done
                                 && done.step().value().equals("node1/config")),
-                "Hearth mends it");
+                "the run must repair the configuration");
         assertEquals(List.of(), codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)));
     }
 
     @Test
-    void vipFaultsUseVipOfPlan() throws Exception {
+    void injectsVipFaultsAtCurrentlyPlannedVip() throws Exception {
         ClusterDraft first = adapters.initialDraft()
                 .withPlatform(adapters.initialDraft().platform().withScope("control-plane"));
         ClusterDraft.Network old = first.network();
@@ -268,7 +268,7 @@ class FaultScenariosIT {
             assertTrue(
                     conflict.affects(moved) && preflightCodes(spec(moved)).contains(ProblemCode.PREFLIGHT_VIP_TAKEN),
                     conflict::id);
-            assertFalse(conflict.affects(first), "there is a way out");
+            assertFalse(conflict.affects(first), "choosing another VIP must avoid the fault");
             assertEquals(List.of(), preflightCodes(spec(first)));
             conflict.setEnabled(false, first);
         }
@@ -279,7 +279,7 @@ class FaultScenariosIT {
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepActing acting
                                 && acting.step().value().equals("node1/config")),
-                "it was the address of the cluster that stands");
+                "the fault must apply to the VIP of the running cluster");
     }
 
     private InjectableFault faultSwitch(String id) {
@@ -305,7 +305,10 @@ class FaultScenariosIT {
     void restoresLostSealingKeysFromRecoveryKit() throws Exception {
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
         adapters.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, true);
-        assertEquals(Outcome.FAILED, apply(platform()), "a new key would open nothing that was sealed so far");
+        assertEquals(
+                Outcome.FAILED,
+                apply(platform()),
+                "the run must fail, because a new key could not decrypt existing SealedSecrets");
         assertEquals(List.of(ProblemCode.SEALING_KEY_LOST), failureCodes(), this::describeFailures);
         adapters.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, false);
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
@@ -320,6 +323,6 @@ class FaultScenariosIT {
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
         assertTrue(
                 events.stream().noneMatch(RunEvent.StepActing.class::isInstance),
-                "the kit brought back the key that everything was sealed with");
+                "the original sealing key must have been restored from the recovery kit");
     }
 }

@@ -59,7 +59,8 @@ class FqdnNodeNamesIT extends AbstractCommandTest {
                 run("adopt", importedPlan, "--name", "mine", "--host", "192.168.5.11", "--user", "homelab"),
                 this::output);
         assertEquals(List.of("node1.home.lan", "node2.home.lan", "node3.home.lan"), plannedNodeNames(importedPlan));
-        assertEquals(ExitCodes.CHANGES, run("plan", importedPlan), "the kubeconfig on this computer");
+        assertEquals(
+                ExitCodes.CHANGES, run("plan", importedPlan), "saving the kubeconfig on this computer must be pending");
         assertEquals(
                 ExitCodes.OK,
                 run("add-node", importedPlan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),

@@ -20,7 +20,7 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
 import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.fixture.ForwardingLocalNetwork;
-import dev.hearth.simulator.fixture.RecordingApis;
+import dev.hearth.simulator.fixture.RecordingKubernetesApis;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,10 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
         assertFalse(checkHealth(99, ProblemCode.API_UNREACHABLE).apiReachable());
     }
 
-    /** This happens with another cluster's kubeconfig. The cluster is not broken; it only does not report its state. */
+    /**
+     * The API server rejects requests made with another cluster's kubeconfig. The cluster is not broken in that case;
+     * its state just cannot be read.
+     */
     @Test
     void treatsApiThatRejectsRequestAsReachable() throws Exception {
         build(3, "control-plane");
@@ -57,8 +60,8 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
     }
 
     /**
-     * The plan reserves an ingress IP for later use. The cluster's actual ingress has a different IP, which Hearth was
-     * never asked about.
+     * A plan without the platform only reserves an ingress IP for later use. An ingress that already runs in the
+     * cluster may have a different IP, which Hearth does not know.
      */
     @Test
     void ignoresIngressIpWhenPlanHasNoPlatform() throws Exception {
@@ -100,7 +103,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
                         : super.pingApi(address, timeout);
             }
         };
-        RecordingApis apis = new RecordingApis(adapters.apis());
+        RecordingKubernetesApis apis = new RecordingKubernetesApis(adapters.apis());
         apis.interceptNodeList(() -> {
             if (remainingApiFailures-- > 0) {
                 throw Problem.blocking(problem, Map.of("host", "192.168.5.200")).asException();

@@ -51,7 +51,9 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
         assertEquals(List.of("node1", "node2"), nodeNames());
         assertEquals("", leftovers("192.168.5.13"));
-        assertFalse(secretExists("node3.node-password.k3s"), "the next machine of that name would be refused");
+        assertFalse(
+                secretExists("node3.node-password.k3s"),
+                "a leftover node password would reject the next node with that name");
         assertTrue(secretExists("node2.node-password.k3s"));
         String written = Files.readString(Path.of(plan));
         assertFalse(written.contains("node3"), written);
@@ -167,7 +169,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node2"));
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
-        assertEquals(List.of("node1", "node2"), nodeNames(), "k3s ended, and systemd started it again");
+        assertEquals(List.of("node1", "node2"), nodeNames(), "systemd must restart k3s after it exits");
     }
 
     @Test
@@ -189,7 +191,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     }
 
     @Test
-    void uninstallCleansReachableNodesAndOfflineNodeOnRetry() throws Exception {
+    void uninstallCleansReachableNodesFirstAndOfflineNodeWhenRetried() throws Exception {
         build(3, "control-plane");
         adapters.clusters().save(adapters.initialDraft());
         adapters.clusters().markBuilt("practice", java.time.Instant.EPOCH);
@@ -201,13 +203,19 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertTrue(err.toString().contains("192.168.5.12"), err::toString);
         assertEquals("", leftovers("192.168.5.11"));
         assertEquals("", leftovers("192.168.5.13"));
-        assertTrue(adapters.clusters().list().getFirst().builtAt().isPresent(), "a node has it still");
+        assertTrue(
+                adapters.clusters().list().getFirst().builtAt().isPresent(),
+                "the cluster must count as built while k3s remains on a node");
         adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
         assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
-        assertTrue(adapters.clusters().list().getFirst().builtAt().isEmpty(), "the welcome page would call it built");
+        assertTrue(
+                adapters.clusters().list().getFirst().builtAt().isEmpty(),
+                "the cluster must no longer be listed as built");
         assertTrue(out.toString().contains("kubectl config delete-context practice"), this::output);
-        assertTrue(adapters.kubeconfigs().contains(userKubeconfig, "practice", kubeconfig), "it is not Hearth's file");
+        assertTrue(
+                adapters.kubeconfigs().contains(userKubeconfig, "practice", kubeconfig),
+                "the user's kubeconfig must not be modified");
         assertEquals(
                 dev.hearth.domain.problem.ProblemCode.KUBECONFIG_UNREADABLE,
                 org.junit.jupiter.api.Assertions.assertThrows(
@@ -222,7 +230,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     }
 
     @Test
-    void drillMovesVipAndMeasuresDowntime() throws Exception {
+    void failoverTestMovesVipAndMeasuresDowntime() throws Exception {
         build(3, "control-plane");
         String before = vipHolder();
         assertEquals(ExitCodes.OK, run("drill", plan), this::output);
@@ -237,7 +245,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     /** Kubernetes reports the node as Ready for almost a minute after it goes offline. */
     @ParameterizedTest
     @ValueSource(ints = {0, 70})
-    void drillFailsWhileServerIsOffline(int seconds) throws Exception {
+    void failoverTestFailsWhileServerIsOffline(int seconds) throws Exception {
         build(3, "control-plane");
         String before = vipHolder();
         adapters.homelab().setPower("node3", false);
@@ -271,7 +279,8 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(ExitCodes.FAILED, run("repair", plan, "--json", "--host-key", hostKeyOption(2)), this::output);
         assertTrue(
                 output().contains("quorum-lost"),
-                "k3s that is started anew waits for the other for ever, and a new disk votes for nobody: " + output());
+                "quorum is lost: the restarted server waits for its peer forever, and the reinstalled one is no etcd member: "
+                        + output());
     }
 
     @Test
@@ -327,10 +336,11 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(ClusterHealth.Level.HEALTHY, storedHealthLevel());
         assertTrue(
                 out.toString().startsWith("API server reachable at"),
-                "what works is said before the steps are looked at: " + output());
+                "the health must be printed before the steps are probed: " + output());
         assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
         assertFalse(
-                out.toString().contains("node3/join-server"), "a step that is as planned is only counted: " + output());
+                out.toString().contains("node3/join-server"),
+                "a step that is up to date must be counted but not listed: " + output());
         assertTrue(
                 out.toString()
                         .lines()
@@ -345,7 +355,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         .lines()
                         .anyMatch(line -> line.matches(".*node3/join-server +unreachable +node3/connect")),
                 this::output);
-        assertEquals("", err.toString(), "a node that is off is no error");
+        assertEquals("", err.toString(), "an offline node must not be reported as an error");
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps", "--json"), this::output);
         assertTrue(
                 out.toString()
@@ -380,7 +390,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     }
 
     @Test
-    void refusesDrillWithSingleServer() throws Exception {
+    void refusesFailoverTestWithSingleServer() throws Exception {
         build(1, "control-plane");
         assertEquals(ExitCodes.FINDINGS, run("drill", plan), this::output);
     }
@@ -414,7 +424,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(
                 List.of(),
                 out.toString().lines().filter(line -> !line.startsWith("{")).toList(),
-                "sentences among the events");
+                "standard output must contain only JSON events");
         assertTrue(err.toString().contains("0 changes on node1, node2, node3."), this::output);
     }
 
@@ -562,7 +572,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS, run("add-node", plan, "--name", "node5", "--host", "192.168.5.14"), this::output);
         assertTrue(err.toString().contains("conflicts with node4 192.168.5.14"), this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
-        assertFalse(output().contains("changes on node1"), "it is not even looked further");
+        assertFalse(output().contains("changes on node1"), "the command must stop before the dry run");
     }
 
     @Test

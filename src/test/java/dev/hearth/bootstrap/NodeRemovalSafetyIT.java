@@ -44,7 +44,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
                         && err.toString().contains("--accept-volume-loss"),
                 err::toString);
         assertEquals(List.of("node1", "node2", "node3"), nodeNames());
-        assertTrue(api().nodes().stream().noneMatch(KubernetesNode::isLeaving), "it is not even cordoned");
+        assertTrue(api().nodes().stream().noneMatch(KubernetesNode::isLeaving), "the node must not be cordoned");
         assertEquals(
                 ExitCodes.CHANGES,
                 run("remove-node", plan, "node3", "--dry-run", "--accept-quorum", "--accept-volume-loss"),
@@ -79,7 +79,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
     }
 
     @Test
-    void refusesUninstallWhenClusterHasUnplannedNodes() throws Exception {
+    void refusesUninstallWhenClusterHasNodesMissingFromPlan() throws Exception {
         build(3, "control-plane");
         String before = Files.readString(Path.of(plan));
         assertEquals(

@@ -38,7 +38,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
                         .anyMatch(line ->
                                 line.matches("Traefik +(\\d+) of \\1 steps up to date, 1 of 1 workloads ready")),
                 this::output);
-        assertFalse(api().nodes().isEmpty(), "its kubeconfig is here now");
+        assertFalse(api().nodes().isEmpty(), "the kubeconfig must have been fetched to this workstation");
     }
 
     @Test
@@ -50,7 +50,10 @@ class OtherWorkstationIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("2 of 3 members healthy"), this::output);
     }
 
-    /** The Git host already knows that key, whereas a new one would have to be registered first. */
+    /**
+     * The deploy key in the cluster is already registered with the Git host, whereas a new one would have to be
+     * registered first.
+     */
     @Test
     void readsDeployKeyFromCluster() throws Exception {
         ClusterDraft draft = adapters.initialDraft();
@@ -72,7 +75,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
         assertEquals(
                 Optional.of(Secret.of("practice")),
                 deployKeys.inStoredCluster(target, adapters.clusters().folder("practice")),
-                "the window knows the plan by its folder");
+                "the key must also be found from the cluster's folder, which is how the GUI identifies a plan");
     }
 
     @Test

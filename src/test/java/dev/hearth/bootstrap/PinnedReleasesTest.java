@@ -43,7 +43,7 @@ class PinnedReleasesTest {
                     Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
             Path pinnedFile = adapters.clusters().folder("home").resolve("releases.yaml");
             run(adapters, spec, OperationType.DRILL);
-            assertFalse(Files.exists(pinnedFile), "a drill builds nothing");
+            assertFalse(Files.exists(pinnedFile), "a failover test must not pin versions");
             run(adapters, spec, OperationType.BUILD);
             String bundled = Files.readString(pinnedFile);
 

@@ -50,7 +50,7 @@ class PracticeCommandIT {
         assertTrue(
                 journal.getFirst().event() instanceof RunEvent.RunStarted
                         && journal.getLast().event() instanceof RunEvent.RunEnded,
-                "its proofs can be told when it is opened again");
+                "the journal must hold the whole run, so that its results can be shown later");
         assertEquals(List.of(), adapters.useCases().runPlan().history("another"));
     }
 
@@ -85,7 +85,7 @@ class PracticeCommandIT {
                 .filter(line -> line.startsWith("            "))
                 .count();
         assertTrue(listed > 20 && out.toString().contains(": " + listed + " changes pending,"), out::toString);
-        assertFalse(out.toString().contains("Ready:"), "nothing is ready yet");
+        assertFalse(out.toString().contains("Ready:"), "a dry run must not report the cluster as ready");
         assertEquals(ExitCodes.BROKEN, run("status", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
         assertTrue(out.toString().contains("0 of 3 servers reachable"), out::toString);
         assertEquals(
@@ -104,7 +104,7 @@ class PracticeCommandIT {
         out.getBuffer().setLength(0);
         assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
         assertTrue(out.toString().contains("Ready: 0 changes"), out::toString);
-        assertFalse(out.toString().contains("checks:"), "no node is checked for changes that are not made");
+        assertFalse(out.toString().contains("checks:"), "preflight checks must be skipped when nothing would change");
         assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
         assertTrue(out.toString().contains(": 0 changes pending,"), out::toString);
         assertEquals(

@@ -68,7 +68,7 @@ class PracticeRemediationIT {
         assertEquals(
                 Set.of(expectedFindings.split(",")),
                 ids(report.unresolved(PreflightDecisions.NONE)),
-                "it stops the build");
+                "the findings must block the build");
         assertTrue(
                 report.unresolved(PreflightDecisions.NONE).stream()
                         .allMatch(finding -> finding.offers().stream()
@@ -93,8 +93,8 @@ class PracticeRemediationIT {
                                         .anyMatch(change ->
                                                 change.subject().english().contains(line)
                                                         && change.target().equals("node2"))),
-                "the review shows it");
-        assertTrue(adapters.homelab().hasFault(fault), "looking changes nothing");
+                "the dry run must list the remediation");
+        assertTrue(adapters.homelab().hasFault(fault), "the dry run must not apply the remediation");
 
         assertEquals(RunEvent.Outcome.READY, run(withRemediation, RunEvent.Mode.APPLY), this::describeFailures);
         assertTrue(appliedSteps().contains(step), () -> appliedSteps().toString());
@@ -149,7 +149,7 @@ class PracticeRemediationIT {
                 List.of("node1/old.vip", "node2/old.vip", "node3/old.vip"), true);
         assertEquals(RunEvent.Outcome.READY, run(everywhere, RunEvent.Mode.APPLY), this::describeFailures);
         assertEquals(RunEvent.Outcome.READY, run(everywhere, RunEvent.Mode.APPLY), this::describeFailures);
-        assertEquals(List.of(), appliedSteps(), "kube-vip's address is on one of them");
+        assertEquals(List.of(), appliedSteps(), "the VIP that a running kube-vip holds must not be removed");
     }
 
     @Test
@@ -160,7 +160,7 @@ class PracticeRemediationIT {
                 PreflightDecisions.NONE.toggleRemediations(List.of("node2/os.cgroup"), true);
         assertEquals(RunEvent.Outcome.FAILED, run(withRemediation, RunEvent.Mode.APPLY));
         assertEquals(List.of(ProblemCode.MEND_NOT_BACK), failureCodes());
-        assertFalse(appliedSteps().contains("node2/prepare"), "nothing is built on it");
+        assertFalse(appliedSteps().contains("node2/prepare"), "no later step may run on the unreachable node");
         adapters.homelab().setFault(SimulatedFault.NODE_DIES, false);
         assertEquals(RunEvent.Outcome.READY, run(withRemediation, RunEvent.Mode.APPLY), this::describeFailures);
     }
@@ -174,7 +174,7 @@ class PracticeRemediationIT {
         assertEquals(List.of(ProblemCode.VIP_TAKEN), failureCodes());
         assertTrue(
                 adapters.homelab().hasFault(SimulatedFault.OLD_VIP),
-                "where no cluster stands nothing is put right either");
+                "a repair must not apply remediations when no cluster exists");
     }
 
     private Report inspect(PreflightDecisions decisions) throws Exception {

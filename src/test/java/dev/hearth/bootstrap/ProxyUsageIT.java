@@ -3,10 +3,10 @@ package dev.hearth.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.adapter.dns.DnsProviderApis;
+import dev.hearth.adapter.dns.DnsProviderApiFactory;
 import dev.hearth.adapter.download.ArtifactCache;
 import dev.hearth.adapter.download.FirstSeenChecksums;
-import dev.hearth.adapter.git.JGitRemotes;
+import dev.hearth.adapter.git.JGitRemoteFactory;
 import dev.hearth.adapter.network.HttpProxySelector;
 import dev.hearth.adapter.storage.InMemorySecretStore;
 import dev.hearth.domain.platform.DnsProvider;
@@ -110,7 +110,7 @@ class ProxyUsageIT {
                 "CONNECT files.example:443 HTTP/1.1",
                 firstProxyRequest(() -> artifacts.fetch(file, TransferListener.noOp())));
 
-        DnsProviderApis providers = new DnsProviderApis();
+        DnsProviderApiFactory providers = new DnsProviderApiFactory();
         assertEquals(
                 "CONNECT api.cloudflare.com:443 HTTP/1.1",
                 firstProxyRequest(() -> providers
@@ -132,7 +132,7 @@ class ProxyUsageIT {
         GitTarget repository = new GitTarget.Https("https://git.example/ann/home.git", "main", "git");
         assertEquals(
                 "CONNECT git.example:443 HTTP/1.1",
-                firstProxyRequest(() -> new JGitRemotes(
+                firstProxyRequest(() -> new JGitRemoteFactory(
                                 secrets, folder.resolve("known_hosts"), (target, cluster) -> Optional.empty())
                         .open(repository, folder)
                         .heads()));

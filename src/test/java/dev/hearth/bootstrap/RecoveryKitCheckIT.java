@@ -43,7 +43,9 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("1 sealing key decrypts a test value"), this::output);
 
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan, "--json"), this::output);
-        assertTrue(out.toString().contains("\"mode\":\"dry-run\""), "it goes on beside a run");
+        assertTrue(
+                out.toString().contains("\"mode\":\"dry-run\""),
+                "the check must be a dry run, so that it can overlap with another run");
 
         Map<String, Secret> files =
                 adapters.recoveryKits().readFiles(kit, passphrase).orElseThrow();
@@ -109,7 +111,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                         .runPlan()
                         .start(check, check.operation().mode(), entry -> {}, line -> {})
                         .await(),
-                "the window hands over what was typed for this check alone");
+                "the check must accept a passphrase that the GUI passes for this check only");
 
         adapters.homelab().setPower("node3", false);
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
@@ -155,8 +157,8 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     }
 
     /**
-     * The kit is rewritten with the new plan after the nodes have joined, so anything that would fail then must be
-     * rejected first.
+     * The recovery kit is rewritten with the new plan only after the nodes have joined. A missing passphrase must
+     * therefore be reported before any node is added.
      */
     @Test
     void requiresKitPassphraseBeforeAddingNodes() throws Exception {
@@ -178,7 +180,10 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         assertEquals(List.of("node1", "node2"), nodeNames());
     }
 
-    /** By the time the kit's step opens it, the other steps would have changed every node. */
+    /**
+     * The step that rewrites the recovery kit runs last. By the time it failed, the other steps would have changed
+     * every node.
+     */
     @Test
     void refusesChangesWhenKitCannotBeRewritten() throws Exception {
         build(2, "platform");
@@ -192,7 +197,10 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                 adapters.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
         adapters.keychain().store("practice", SecretRetentionPolicy.selectForStorage(Map.of(), built));
         adapters.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
-        assertEquals(ExitCodes.FINDINGS, run("apply", plan), "nothing is to be done, and it would be kept");
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("apply", plan),
+                "a wrong passphrase must be rejected even if nothing would change, or it would be saved in the keychain");
         assertEquals(Optional.empty(), storedPassphrase());
 
         adapters.planFiles()

@@ -71,7 +71,7 @@ class RefusedCommandIT extends AbstractCommandTest {
                 new String[] {"staus", "--json"})) {
             assertEquals(ExitCodes.USAGE, run(args), this::output);
             assertEquals(List.of("command-not-understood"), blockingProblemCodes());
-            assertFalse(err.toString().isEmpty(), "people read it, too");
+            assertFalse(err.toString().isEmpty(), "the error must also be printed as text");
         }
         assertEquals(ExitCodes.USAGE, run("status", "--jsno", plan), this::output);
         assertEquals("", out.toString());

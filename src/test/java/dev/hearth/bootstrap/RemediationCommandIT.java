@@ -61,7 +61,9 @@ class RemediationCommandIT extends AbstractCommandTest {
         assertTrue(
                 out.toString().contains("ufw delete allow from 192.168.5.14 to any port 8472 proto udp comment Hearth"),
                 this::output);
-        assertTrue(leftovers("192.168.5.12").contains("rule allow from 192.168.5.13 "), "the others are let in still");
+        assertTrue(
+                leftovers("192.168.5.12").contains("rule allow from 192.168.5.13 "),
+                "the firewall rules for the remaining nodes must be kept");
         assertFalse(leftovers("192.168.5.12").contains("192.168.5.14"));
         assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
         assertEquals("", leftovers("192.168.5.12"));

@@ -46,7 +46,7 @@ class RepairCommandIT extends AbstractCommandTest {
     }
 
     @Test
-    void restartsSingleServerWithDowntimeNoticeAndItsAgent() throws Exception {
+    void restartsOnlyServerAndAgentAndWarnsOfApiDowntime() throws Exception {
         List<ClusterDraft.Node> nodes =
                 new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
@@ -75,7 +75,7 @@ class RepairCommandIT extends AbstractCommandTest {
                 this::output);
     }
 
-    /** k3s reads the mirrors only at startup. */
+    /** k3s reads its registry mirror configuration only at startup, so it must be restarted. */
     @Test
     void removesRegistryMirrorsMissingFromPlan() throws Exception {
         build(3, "control-plane");
@@ -136,7 +136,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("No configuration drift found."), this::output);
     }
 
-    /** The certificates are valid for weeks, so the stopped server is started first. */
+    /** The certificates are still valid for weeks, so starting the stopped server takes priority over renewing them. */
     @Test
     void startsStoppedServerBeforeRenewingExpiringCertificates() throws Exception {
         build(3, "control-plane");
@@ -168,7 +168,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--dry-run"), this::output);
         assertTrue(err.toString().contains("There is no cluster to repair"), err::toString);
         for (String host : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
-            assertEquals("", leftovers(host), "nothing is written on a bare machine");
+            assertEquals("", leftovers(host), "a repair must not write anything to a node without k3s");
         }
     }
 
@@ -180,7 +180,9 @@ class RepairCommandIT extends AbstractCommandTest {
         adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
         assertEquals(
-                ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
+                ExitCodes.FINDINGS,
+                run("repair", plan, "--accept-new-host-keys"),
+                "--accept-new-host-keys must not accept a changed host key");
         assertTrue(err.toString().contains("--host-key 192.168.5.12=SHA256:..."), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
         assertTrue(
@@ -196,7 +198,10 @@ class RepairCommandIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
     }
 
-    /** k3s starts at boot and is rejected as a duplicate of itself. */
+    /**
+     * The server has lost its data. k3s starts at boot, and the cluster rejects it as a duplicate of its own former
+     * etcd member.
+     */
     @Test
     void rejoinsServerWithEmptyDiskAndListsLostVolumes() throws Exception {
         build(3, "control-plane");

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.Adapters;
-import dev.hearth.application.DeferredSteps;
+import dev.hearth.application.DeferredGitSteps;
 import dev.hearth.application.DeployKeySource;
 import dev.hearth.application.FailingGitRemotes;
 import dev.hearth.application.run.PreparedPlan;
@@ -59,7 +59,10 @@ class RepositoryUnavailableIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
     }
 
-    /** While a node is waiting to join, a dry run assumes that an unreachable host comes up later. */
+    /**
+     * While a node has yet to join, a dry run normally assumes that an unreachable host becomes reachable later. That
+     * must not hide an unreachable Git host.
+     */
     @Test
     void detectsUnreachableGitHostBeforeJoin() throws Exception {
         build();
@@ -99,7 +102,7 @@ class RepositoryUnavailableIT extends AbstractCommandTest {
                                 },
                                 line -> {})
                         .await());
-        DeferredSteps postponed = DeferredSteps.of(failed, prepared.plan());
+        DeferredGitSteps postponed = DeferredGitSteps.of(failed, prepared.plan());
         assertEquals(failed.keySet(), postponed.steps());
         assertTrue(prepared.without(postponed.steps())
                 .plan()

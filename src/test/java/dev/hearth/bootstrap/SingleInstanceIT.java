@@ -31,24 +31,26 @@ class SingleInstanceIT {
     @Test
     void secondLaunchActivatesFirstWindowWithItsPlan() throws Exception {
         Path socket = folder.resolve("state/window");
-        assertFalse(SingleInstance.activateExisting(socket, Optional.empty()), "nobody is there");
+        assertFalse(SingleInstance.activateExisting(socket, Optional.empty()), "no instance is running yet");
         try (SingleInstance first =
                 SingleInstance.claim(socket, this::onActivation).orElseThrow()) {
             assertTrue(SingleInstance.activateExisting(socket, Optional.empty()));
             assertTrue(SingleInstance.activateExisting(socket, Optional.of(folder.resolve("home \u00e4.yaml"))));
             assertFalse(
                     SingleInstance.activateExisting(socket, Optional.of(folder.resolve("busy.yaml"))),
-                    "needs a window of its own");
+                    "a launch that the first instance declines needs its own window");
             assertEquals(
                     List.of(
                             Optional.empty(),
                             Optional.of(folder.resolve("home \u00e4.yaml")),
                             Optional.of(folder.resolve("busy.yaml"))),
                     activations);
-            assertTrue(SingleInstance.claim(socket, this::onActivation).isEmpty(), "the first stays the first");
+            assertTrue(
+                    SingleInstance.claim(socket, this::onActivation).isEmpty(),
+                    "a second instance must not claim the socket");
             assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket.getParent())));
         }
-        assertFalse(SingleInstance.activateExisting(socket, Optional.empty()), "it was closed");
+        assertFalse(SingleInstance.activateExisting(socket, Optional.empty()), "the first instance has been closed");
         assertFalse(Files.exists(socket));
     }
 
@@ -58,7 +60,7 @@ class SingleInstanceIT {
         try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             killed.bind(UnixDomainSocketAddress.of(socket));
         }
-        assertTrue(Files.exists(socket), "the system leaves the name behind");
+        assertTrue(Files.exists(socket), "a killed process leaves its socket file behind");
         assertFalse(SingleInstance.activateExisting(socket, Optional.empty()));
         SingleInstance.claim(socket, this::onActivation).orElseThrow().close();
     }
@@ -69,7 +71,9 @@ class SingleInstanceIT {
         try (ServerSocketChannel unresponsive = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             unresponsive.bind(UnixDomainSocketAddress.of(socket));
             assertFalse(SingleInstance.activateExisting(socket, Optional.empty()));
-            assertTrue(SingleInstance.claim(socket, this::onActivation).isEmpty(), "it may come back");
+            assertTrue(
+                    SingleInstance.claim(socket, this::onActivation).isEmpty(),
+                    "the socket must not be taken from an unresponsive instance, which may recover");
         }
     }
 

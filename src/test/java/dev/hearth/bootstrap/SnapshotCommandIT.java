@@ -68,9 +68,9 @@ class SnapshotCommandIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS,
                 run("snapshot", "restore", plan, "none-of-that-name", "--confirm", "practice"),
                 this::output);
-        assertTrue(err.toString().contains(name), "those that there are");
+        assertTrue(err.toString().contains(name), "the error must list the available snapshots");
         assertEquals(ExitCodes.CHANGES, run("snapshot", "restore", plan, name, "--dry-run"), this::output);
-        assertTrue(isMarked(), "nothing was changed");
+        assertTrue(isMarked(), "a refused restore or a dry run must not change the cluster");
 
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertRestoredAndHealthy();
@@ -104,10 +104,13 @@ class SnapshotCommandIT extends AbstractCommandTest {
         assertRestoredAndHealthy();
     }
 
-    /** All three servers are stopped at that point, and one started alone would wait for the others forever. */
+    /**
+     * After the two aborted restores all three servers are stopped, and a server started alone would wait for the
+     * others forever.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"cluster/reset", "node1/clear"})
-    void restartsFirstRestoreAfterTwoAbortedRestores(String step) throws Exception {
+    void restoresFirstSnapshotAfterRestoresOfTwoSnapshotsWereAborted(String step) throws Exception {
         build(3, "control-plane");
         String name = takeSnapshot();
         String other = takeSnapshotOnNode2();
@@ -119,8 +122,8 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     /**
-     * The source server's marker is gone while the others remain. Advising the user to restore again would create a
-     * second cluster.
+     * The restore marker file is gone from the server that restored the snapshot, but remains on the others. Advising
+     * the user to restore again would create a second cluster.
      */
     @Test
     void treatsRestoreInterruptedDuringMarkerCleanupAsComplete() throws Exception {
@@ -129,7 +132,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         interruptDuringMarkerCleanup(name);
         markCluster();
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        assertTrue(isMarked(), "nothing went back again");
+        assertTrue(isMarked(), "the snapshot must not be restored a second time");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
 
@@ -175,9 +178,9 @@ class SnapshotCommandIT extends AbstractCommandTest {
         assertRestoredAndHealthy();
     }
 
-    /** k3s is still restoring the first snapshot at that point. */
+    /** k3s is still restoring the first snapshot when the second restore starts. */
     @Test
-    void restoresOtherSnapshotWhileResetIsRunning() throws Exception {
+    void restoresSecondSnapshotWhileCancelledClusterResetIsStillRunning() throws Exception {
         build(3, "control-plane");
         String name = takeSnapshot();
         String other = takeSecondSnapshot(name);
@@ -198,14 +201,14 @@ class SnapshotCommandIT extends AbstractCommandTest {
         shell(2).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
         interruptRestoreAt("node1/stop", name);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        assertTrue(isMarked(), "the cluster has what it had");
+        assertTrue(isMarked(), "the cluster must keep its data");
         assertTrue(shell(1).unitState(K3sPaths.SERVER_UNIT).enabled());
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
     }
 
     @Test
-    void removesNodeThatLeftAfterSnapshot() throws Exception {
+    void restoreDeletesNodeThatWasRemovedAfterSnapshot() throws Exception {
         build(3, "control-plane");
         String name = takeSnapshot();
         assertEquals(
@@ -213,7 +216,9 @@ class SnapshotCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertTrue(out.toString().contains("Remove Node node3 (cluster)"), this::output);
         assertEquals(List.of("node1", "node2"), nodeNames());
-        assertFalse(secretExists("node3.node-password.k3s"), "the next machine of that name would be refused");
+        assertFalse(
+                secretExists("node3.node-password.k3s"),
+                "a leftover node password would reject the next node with that name");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
     }
 
@@ -244,7 +249,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     @Test
-    void restoresSurvivorAfterDeadServerIsRemovedFromPlan() throws Exception {
+    void restoresRemainingServerAfterDeadServerIsRemovedFromPlan() throws Exception {
         build(2, "control-plane");
         String name = takeSnapshot();
         adapters.homelab().setPower("node2", false);
@@ -254,16 +259,19 @@ class SnapshotCommandIT extends AbstractCommandTest {
                 run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
                 this::output);
         assertTrue(output().contains("snapshot-servers-away"), this::output);
-        assertTrue(shell(0).unitState(K3sPaths.SERVER_UNIT).isStarted(), "nothing was stopped");
+        assertTrue(shell(0).unitState(K3sPaths.SERVER_UNIT).isStarted(), "k3s must not be stopped");
         var draft = adapters.planFiles().read(Path.of(plan)).draft();
         adapters.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertEquals(List.of("node1"), nodeNames());
     }
 
-    /** The server was added from another workstation or deleted from the plan. */
+    /**
+     * A server can be missing from the plan because it was added from another workstation or deleted from the plan
+     * file.
+     */
     @Test
-    void reportsUnplannedServersBeforeStoppingAny() throws Exception {
+    void reportsServersMissingFromPlanBeforeStoppingAnyServer() throws Exception {
         build(3, "control-plane");
         String name = takeSnapshot();
         var draft = adapters.planFiles().read(Path.of(plan)).draft();
@@ -282,7 +290,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     @Test
-    void offersCurrentEtcdDataAfterPermanentQuorumLoss() throws Exception {
+    void offersClusterResetFromLiveEtcdDataAfterPermanentQuorumLoss() throws Exception {
         build(2, "control-plane");
         markCluster();
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
@@ -298,16 +306,18 @@ class SnapshotCommandIT extends AbstractCommandTest {
         interruptRestoreAt("cluster/restored-server", "now@node1");
         interruptRestoreAt("cluster/forget-restore", "now@node1");
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
-        assertTrue(out.toString().contains("now@node1"), "to go on with, though the cluster answers");
+        assertTrue(
+                out.toString().contains("now@node1"),
+                "the interrupted reset must be listed so that it can be resumed, although the cluster is reachable");
         assertEquals(
                 ExitCodes.OK, run("snapshot", "restore", plan, "now@node1", "--confirm", "practice"), this::output);
         assertEquals(List.of("node1"), nodeNames());
-        assertTrue(isMarked(), "it has what it had");
+        assertTrue(isMarked(), "the cluster reset must keep the data");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
     }
 
     @Test
-    void rejoinsNewerAgentAndRestoresServersWhileAgentIsOffline() throws Exception {
+    void rejoinsAgentAddedAfterSnapshotAndRestoresServersEvenIfItIsOffline() throws Exception {
         build(1, "control-plane");
         String name = takeSnapshot();
         assertEquals(
@@ -327,7 +337,9 @@ class SnapshotCommandIT extends AbstractCommandTest {
         assertEquals(List.of("node1", "node4"), nodeNames());
         adapters.homelab().setPower("node4", false);
         assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
-        assertTrue(shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty(), "apply may start what it will");
+        assertTrue(
+                shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty(),
+                "the restore marker must be removed, so that it does not block apply");
         adapters.homelab().setPower("node4", true);
         awaitSsh("192.168.5.14");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
@@ -343,7 +355,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertTrue(err.toString().contains("k3s could not restore snapshot " + name), this::output);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        assertTrue(isMarked(), "the cluster has what it had");
+        assertTrue(isMarked(), "the cluster must keep its data");
     }
 
     @Test
@@ -354,7 +366,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         String config = shell(0).readFile(K3sPaths.CONFIG).orElseThrow();
         assertTrue(
                 config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"),
-                "the first server would begin another cluster");
+                "the first server must join the restored cluster instead of initializing a new one");
         assertRestoredAndHealthy();
     }
 
@@ -382,7 +394,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     private void assertRestoredAndHealthy() throws Exception {
-        assertFalse(isMarked(), "what came after the snapshot is gone");
+        assertFalse(isMarked(), "changes made after the snapshot must be gone");
         assertEquals(
                 3,
                 api().nodes().stream()
@@ -456,7 +468,10 @@ class SnapshotCommandIT extends AbstractCommandTest {
                 .name();
     }
 
-    /** Runs a failover drill, which leaves an annotation in the cluster. */
+    /**
+     * Runs a failover test, which leaves an annotation in the cluster. The annotation shows whether a later restore
+     * reverted the cluster's state.
+     */
     private void markCluster() {
         assertEquals(ExitCodes.OK, run("drill", plan), this::output);
     }

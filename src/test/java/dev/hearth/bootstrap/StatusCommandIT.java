@@ -20,7 +20,10 @@ class StatusCommandIT extends AbstractCommandTest {
     void reportsHealthyDegradedOrBrokenWithoutSsh() throws Exception {
         build(3, "platform");
         adapters.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
-        assertNotEquals(ExitCodes.OK, run("status", plan, "--steps"), "whoever asks a machine is refused");
+        assertNotEquals(
+                ExitCodes.OK,
+                run("status", plan, "--steps"),
+                "--steps needs SSH and must fail with a wrong sudo password");
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
         assertTrue(
@@ -36,7 +39,7 @@ class StatusCommandIT extends AbstractCommandTest {
                         .lastHealthCheck()
                         .orElseThrow()
                         .level(),
-                "the window's list says so, too");
+                "the result must be stored for the cluster list in the GUI");
         adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan), this::output);
         assertEquals("", err.toString());
@@ -70,7 +73,7 @@ class StatusCommandIT extends AbstractCommandTest {
 
     @Test
     void returnsUsageErrorForInvalidPlan() throws Exception {
-        assertEquals(ExitCodes.USAGE, run("status", plan), "it is missing");
+        assertEquals(ExitCodes.USAGE, run("status", plan), "the plan file does not exist");
         for (String text : List.of("name: [home", "name: home\n", "schema: 99\nname: home\n")) {
             Files.writeString(Path.of(plan), text);
             assertEquals(ExitCodes.USAGE, run("status", plan), text);

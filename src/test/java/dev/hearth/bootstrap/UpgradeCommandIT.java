@@ -39,7 +39,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         String planned = versions().iterator().next();
         installVersionOnAllNodes("v1.36.1+k3s1");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        assertTrue(out.toString().contains("Ready: 0 changes"), "an upgrade is its own decision");
+        assertTrue(out.toString().contains("Ready: 0 changes"), "apply must not upgrade k3s");
         assertEquals(ExitCodes.CHANGES, run("upgrade", plan, "--dry-run"), this::output);
         assertEquals(Set.of("v1.36.1+k3s1"), versions());
 
@@ -69,7 +69,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     }
 
     @Test
-    void newerHearthChangesNothingBeforeUpgrade() throws Exception {
+    void newerHearthReleaseChangesNothingUntilUpgradeIsRequested() throws Exception {
         build(1, "control-plane");
         Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         adapters.homelab()
@@ -105,14 +105,17 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
                         old.components()));
         adapters.homelab().setPower("node1", false);
-        assertEquals(old, adapters.useCases().buildCluster().plan(spec()).releases(), "who is away may have it");
+        assertEquals(
+                old,
+                adapters.useCases().buildCluster().plan(spec()).releases(),
+                "the versions must be kept, because the offline server may still have the cluster");
         adapters.homelab().reinstall("node1");
         adapters.homelab().setPower("node1", true);
         awaitSsh("192.168.5.11");
         adapters.hosts().pin(node(1).access(), adapters.hosts().fetchHostKey(node(1).access()));
         assertTrue(
                 adapters.useCases().exportScript().render(spec()).contains("kube-vip v99.0.0"),
-                "the script builds the same");
+                "the exported script must use the bundled versions too");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertEquals(
                 "v99.0.0",
@@ -128,7 +131,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
                 .contains(":v99.0.0"));
     }
 
-    /** Otherwise the upgrade would be refused permanently, including that of the other components. */
+    /** If a different k3s minor version blocked the whole upgrade, the other components could never be upgraded. */
     @Test
     void upgradesComponentsDespiteDifferentK3sMinorVersion() throws Exception {
         build(1, "control-plane");
@@ -175,7 +178,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     }
 
     @Test
-    void recoversNodeFromEarlierUpgradeBeforeContinuing() throws Exception {
+    void startsNodeStoppedByInterruptedUpgradeBeforeUpgradingNextNode() throws Exception {
         List<ClusterDraft.Node> nodes =
                 new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         List.of("3", "4")

@@ -4,9 +4,9 @@ package dev.hearth.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.bootstrap.JacksonJsonFormat;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -33,7 +33,7 @@ class RunPrinterTest {
                         new RunEvent.StepActing(
                                 STEP,
                                 1,
-                                Message.verbatim("k3s active (running)"),
+                                LocalizableMessage.verbatim("k3s active (running)"),
                                 List.of(new PlannedChange(
                                         PlannedChange.Verb.CHANGE,
                                         MessageKey.UNIT_STOPPED.of("k3s.service"),
@@ -45,7 +45,7 @@ class RunPrinterTest {
                                 MessageKey.NOT_FOUND.of("Node node2"),
                                 Duration.ofSeconds(12)),
                         new RunEvent.StepDone(
-                                STEP, Evidence.of(MessageKey.ALREADY_STOPPED.of()), Duration.ofSeconds(14)))
+                                STEP, StepEvidence.of(MessageKey.ALREADY_STOPPED.of()), Duration.ofSeconds(14)))
                 .forEach(event -> printer.accept(new JournalEntry(1, Instant.EPOCH, event)));
         assertEquals(
                 List.of(

@@ -13,7 +13,7 @@ import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -101,7 +101,7 @@ class SecretPrompterTest {
         assertEquals(
                 List.of("dns/credential", "git/token", "dns/credential"),
                 prompts,
-                "a cluster that was built here has the provider's");
+                "a cluster that was built on this workstation already has the DNS credential");
         assertEquals("canary", store.find(SecretRef.gitToken()).orElseThrow().revealText());
         assertEquals(false, store.find(SecretRef.dnsCredential()).isPresent());
     }
@@ -137,7 +137,7 @@ class SecretPrompterTest {
                 "home.example.com",
                 new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
                 git,
-                new RecoverySpec("kit.age", null, null),
+                new RecoveryKitSpec("kit.age", null, null),
                 List.of(),
                 false);
     }

@@ -4,7 +4,7 @@ package dev.hearth.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -41,7 +41,7 @@ class StoredPlanUpdateTest {
                 new RunEvent.StepActing(
                         StepId.of("desktop/k3s"),
                         1,
-                        Message.verbatim("absent"),
+                        LocalizableMessage.verbatim("absent"),
                         List.of(new PlannedChange(PlannedChange.Verb.DOWNLOAD, "k3s", target)))));
         update.accept(new JournalEntry(2, Instant.EPOCH, new RunEvent.RunEnded(outcome, Duration.ZERO)));
         assertEquals(expected.equals("new") ? changed : before, store.load(before.name()));

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays the released command sequences and compares exit codes, step ids and {@code --json} output. */
+/**
+ * Replays command sequences that were recorded with the first release, and compares exit codes, step ids and
+ * {@code --json} output.
+ */
 @Timeout(180)
 class JsonOutputIT {
     @TempDir
@@ -26,8 +29,8 @@ class JsonOutputIT {
 
     @Test
     void buildsPlatformWithReleasedOutputAndManifests() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
-            Scenarios.platform(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN)) {
+            ReleasedCliScenarios.platform(cli);
 
             assertReleasedOutput("platform", cli);
             try (GitRemote repository = cli.repository()) {
@@ -38,26 +41,26 @@ class JsonOutputIT {
 
     @Test
     void rebuildsClusterFromReleasedKitAndRepository() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
-            Scenarios.recovery(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN)) {
+            ReleasedCliScenarios.recovery(cli);
 
             assertReleasedOutput("recovery", cli);
             try (GitRemote repository = cli.repository()) {
                 Set<String> paths = repository.files("main").keySet();
                 assertEquals(
                         List.of(),
-                        Fixtures.tree("repository").keySet().stream()
+                        ReleasedFixtures.tree("repository").keySet().stream()
                                 .filter(path -> !paths.contains(path))
                                 .toList(),
-                        "removed from the repository");
+                        "files that were removed from the repository");
             }
         }
     }
 
     @Test
     void runsPracticeWithReleasedOutput() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
-            Scenarios.practice(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
+            ReleasedCliScenarios.practice(cli);
 
             assertReleasedOutput("practice", cli);
         }
@@ -65,8 +68,8 @@ class JsonOutputIT {
 
     @Test
     void maintainsClusterWithReleasedOutput() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
-            Scenarios.maintenance(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
+            ReleasedCliScenarios.maintenance(cli);
 
             assertReleasedOutput("maintenance", cli);
         }
@@ -74,8 +77,8 @@ class JsonOutputIT {
 
     @Test
     void reportsOutageWithReleasedOutput() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
-            Scenarios.outage(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
+            ReleasedCliScenarios.outage(cli);
 
             assertReleasedOutput("outage", cli);
         }
@@ -83,8 +86,8 @@ class JsonOutputIT {
 
     @Test
     void reportsExpiringCertificatesWithReleasedOutput() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
-            Scenarios.expiry(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
+            ReleasedCliScenarios.expiry(cli);
 
             assertReleasedOutput("expiry", cli);
         }
@@ -92,8 +95,8 @@ class JsonOutputIT {
 
     @Test
     void reportsFailuresWithReleasedOutput() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
-            Scenarios.failures(cli);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
+            ReleasedCliScenarios.failures(cli);
 
             assertReleasedOutput("failures", cli);
         }
@@ -102,13 +105,13 @@ class JsonOutputIT {
     /** SealedSecrets are compared by path only, because their ciphertext is random. */
     private static void assertReleasedManifests(Map<String, String> current) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
-        for (var file : Fixtures.tree("repository").entrySet()) {
+        for (var file : ReleasedFixtures.tree("repository").entrySet()) {
             String path = file.getKey();
             String content = current.get(path);
             assertNotNull(content, path);
             if (path.endsWith(".yaml") && !path.contains("/sealedsecret-")) {
                 assertTrue(
-                        ReleasedJson.matches(yaml.readTree(file.getValue()), yaml.readTree(content)),
+                        ReleasedJsonComparison.matches(yaml.readTree(file.getValue()), yaml.readTree(content)),
                         path + " differs:\n" + content);
             }
         }
@@ -116,12 +119,12 @@ class JsonOutputIT {
 
     private static void assertReleasedOutput(String scenario, SimulatedCli cli) throws IOException {
         assertEquals(
-                Fixtures.tree("json/" + scenario).keySet(),
+                ReleasedFixtures.tree("json/" + scenario).keySet(),
                 cli.recorded().keySet().stream().map(name -> name + ".jsonl").collect(Collectors.toSet()));
         List<String> differences = new ArrayList<>();
         for (var output : cli.recorded().entrySet()) {
             String fixture = "json/" + scenario + "/" + output.getKey() + ".jsonl";
-            ReleasedJson.findMissing(Fixtures.lines(fixture), output.getValue())
+            ReleasedJsonComparison.findMissing(ReleasedFixtures.lines(fixture), output.getValue())
                     .forEach(line -> differences.add(fixture + line));
         }
         assertTrue(differences.isEmpty(), () -> String.join("\n", differences));

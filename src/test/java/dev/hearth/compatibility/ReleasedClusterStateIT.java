@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the released recovery kit, and the released files that only a command's behavior reveals. */
+/**
+ * Checks that the recovery kit of the first release can be read, and so can those of its files whose use is visible
+ * only in a command's behavior.
+ */
 @Timeout(180)
 class ReleasedClusterStateIT {
     @TempDir
@@ -28,7 +31,7 @@ class ReleasedClusterStateIT {
     @Test
     void opensRecoveryKit() throws Exception {
         Map<String, Secret> kit = new AgeRecoveryKits(directory)
-                .readFiles(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
+                .readFiles(ReleasedFixtures.path("hearth-home.kit.age"), Secret.of(ReleasedFixtures.KIT_PASSPHRASE))
                 .orElseThrow();
 
         assertEquals(
@@ -36,25 +39,26 @@ class ReleasedClusterStateIT {
                 kit.keySet());
         YamlPlanFiles plans = new YamlPlanFiles();
         assertEquals(
-                plans.read(Fixtures.path("plans/" + Scenarios.PLATFORM_PLAN)).draft(),
+                plans.read(ReleasedFixtures.path("plans/" + ReleasedCliScenarios.PLATFORM_PLAN))
+                        .draft(),
                 plans.parse(kit.get("plan.yaml").revealText(), "plan.yaml").draft());
     }
 
     @Test
     void doesNotRepeatStoredDnsCredentialTest() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN)) {
             copyToClusterFolder(cli, "dns-rehearsal.properties");
 
             List<String> output = cli.capture("plan", 2, "plan $PLAN --accept-new-host-keys");
 
             String satisfied = "{\"event\":\"step-satisfied\",\"step\":\"desktop/dns-rehearsal\"}";
-            assertEquals(List.of(), ReleasedJson.findMissing(List.of(satisfied), output));
+            assertEquals(List.of(), ReleasedJsonComparison.findMissing(List.of(satisfied), output));
         }
     }
 
     @Test
     void doesNotRepeatDeclinedSuggestion() throws Exception {
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN)) {
             cli.capture("before", 2, "copies $PLAN --accept-new-host-keys");
             copyToClusterFolder(cli, "declined");
 
@@ -65,12 +69,12 @@ class ReleasedClusterStateIT {
     @Test
     void updatesItsOwnFilesInReleasedRepositoryAndKeepsUserEdits() throws Exception {
         String edited = "apps/traefik/middleware-traefik-security-headers.yaml";
-        Map<String, String> files = Fixtures.tree("repository");
+        Map<String, String> files = ReleasedFixtures.tree("repository");
         files.merge(edited, "# Edited by the user\n", String::concat);
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN);
                 GitRemote repository = cli.repository()) {
             repository.commit("main", files, List.of(), "Import the released repository");
-            Scenarios.restoreFromReleasedKit(cli);
+            ReleasedCliScenarios.restoreFromReleasedKit(cli);
             Files.writeString(cli.planFile(), Files.readString(cli.planFile()).replace("port: 5000", "port: 5443"));
 
             cli.capture("apply", 0, "apply $PLAN --accept-new-host-keys");
@@ -83,18 +87,18 @@ class ReleasedClusterStateIT {
     }
 
     @Test
-    void releasedWordingInRepositoryAndKitIsNotDrift() throws Exception {
-        Map<String, String> released = Fixtures.tree("repository");
-        Secret passphrase = Secret.of(Fixtures.KIT_PASSPHRASE);
+    void doesNotTreatOldWordingInRepositoryOrRecoveryKitAsDrift() throws Exception {
+        Map<String, String> released = ReleasedFixtures.tree("repository");
+        Secret passphrase = Secret.of(ReleasedFixtures.KIT_PASSPHRASE);
         Secret releasedInstructions = new AgeRecoveryKits(directory)
-                .readFiles(Fixtures.path("hearth-home.kit.age"), passphrase)
+                .readFiles(ReleasedFixtures.path("hearth-home.kit.age"), passphrase)
                 .orElseThrow()
                 .get("README.txt");
         Path kitFile = Path.of("~/hearth-home.kit.age");
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN);
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.PLATFORM_PLAN);
                 GitRemote repository = cli.repository()) {
             repository.commit("main", released, List.of(), "Import the released repository");
-            Scenarios.restoreFromReleasedKit(cli);
+            ReleasedCliScenarios.restoreFromReleasedKit(cli);
             cli.capture("build", 0, "apply $PLAN --accept-new-host-keys");
             Map<String, Secret> kit = new HashMap<>(
                     cli.simulator.recoveryKits().readFiles(kitFile, passphrase).orElseThrow());
@@ -114,7 +118,7 @@ class ReleasedClusterStateIT {
     }
 
     private static void copyToClusterFolder(SimulatedCli cli, String file) throws Exception {
-        Fixtures.copy(
+        ReleasedFixtures.copy(
                 "data/clusters/home/" + file,
                 cli.simulator.clusters().folder("home").resolve(file));
     }

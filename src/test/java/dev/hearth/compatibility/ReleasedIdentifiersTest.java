@@ -29,10 +29,10 @@ import picocli.CommandLine.Model.CommandSpec;
 class ReleasedIdentifiersTest {
     @Test
     void keepsEveryCommandFlagAndParameter(@TempDir Path directory) throws Exception {
-        Map<String, List<String[]>> commands = Fixtures.lines("commands.tsv").stream()
+        Map<String, List<String[]>> commands = ReleasedFixtures.lines("commands.tsv").stream()
                 .map(line -> line.split("\t", -1))
                 .collect(Collectors.groupingBy(row -> row[0]));
-        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+        try (SimulatedCli cli = new SimulatedCli(directory, ReleasedCliScenarios.CONTROL_PLANE_PLAN)) {
             assertAll(commands.entrySet().stream()
                     .map(command -> () -> assertAccepts(find(cli, command.getKey()), command.getValue())));
         }
@@ -45,7 +45,7 @@ class ReleasedIdentifiersTest {
 
         assertEquals(
                 List.of(),
-                Fixtures.lines("problem-codes.txt").stream()
+                ReleasedFixtures.lines("problem-codes.txt").stream()
                         .filter(code -> !current.contains(code))
                         .toList());
     }

@@ -129,7 +129,7 @@ class ReleasedInputFilesTest {
         assertEquals(
                 new ClusterDraft.Advanced(
                         "",
-                        Fixtures.path("plans/releases.yaml").toString(),
+                        ReleasedFixtures.path("plans/releases.yaml").toString(),
                         "keep",
                         new TreeMap<>(),
                         new ClusterDraft.Acme(
@@ -139,7 +139,7 @@ class ReleasedInputFilesTest {
 
     @Test
     void readsStoredDraftAsThePlanItWasSavedFrom() throws Exception {
-        FolderClusterStore store = new FolderClusterStore(Fixtures.copy("data/clusters", directory));
+        FolderClusterStore store = new FolderClusterStore(ReleasedFixtures.copy("data/clusters", directory));
 
         assertEquals(readValid("route53-ssh"), store.load("office"));
     }
@@ -179,7 +179,7 @@ class ReleasedInputFilesTest {
     @Test
     void readsEverySecretUnderTheNameThatHearthAsksFor() throws Exception {
         Map<SecretRef, Secret> secrets =
-                SecretsFile.read(Fixtures.copy("secrets.yaml", directory.resolve("secrets.yaml")));
+                SecretsFile.read(ReleasedFixtures.copy("secrets.yaml", directory.resolve("secrets.yaml")));
 
         assertEquals(
                 Map.ofEntries(
@@ -192,13 +192,14 @@ class ReleasedInputFilesTest {
                         Map.entry(SecretRef.dnsCredential(), Secret.of("throw-away DNS credential")),
                         Map.entry(SecretRef.gitToken(), Secret.of("throw-away Git token")),
                         Map.entry(SecretRef.gitKeyPassphrase(), Secret.of("throw-away Git key passphrase")),
-                        Map.entry(SecretRef.recoveryPassphrase(), Secret.of(Fixtures.KIT_PASSPHRASE)),
-                        Map.entry(SecretRef.restorePassphrase(), Secret.of(Fixtures.KIT_PASSPHRASE))),
+                        Map.entry(SecretRef.recoveryPassphrase(), Secret.of(ReleasedFixtures.KIT_PASSPHRASE)),
+                        Map.entry(SecretRef.restorePassphrase(), Secret.of(ReleasedFixtures.KIT_PASSPHRASE))),
                 secrets);
     }
 
     private static ClusterDraft readValid(String name) throws Exception {
-        PlanFileStore.ReadResult read = new YamlPlanFiles().read(Fixtures.path("plans/" + name + ".hearth.yaml"));
+        PlanFileStore.ReadResult read =
+                new YamlPlanFiles().read(ReleasedFixtures.path("plans/" + name + ".hearth.yaml"));
         assertEquals(List.of(), read.problems());
         var checked = ClusterDraftValidator.validate(read.draft());
         assertNotNull(checked.spec(), () -> checked.problems().toString());

@@ -54,8 +54,9 @@ class ReleasedStorageTest {
 
     @BeforeEach
     void copyReleasedFiles() throws Exception {
-        Fixtures.copy("config", home.resolve(".config/hearth"));
-        cluster = Fixtures.copy("data", home.resolve(".local/share/hearth")).resolve("clusters/home");
+        ReleasedFixtures.copy("config", home.resolve(".config/hearth"));
+        cluster = ReleasedFixtures.copy("data", home.resolve(".local/share/hearth"))
+                .resolve("clusters/home");
         folders = AppFolders.of("Linux", Map.of(), home);
         hearth = new RealAdapters(folders, Map.of(), home);
     }
@@ -111,7 +112,7 @@ class ReleasedStorageTest {
                     .orElseThrow()
                     .startsWith("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAILeo38Ex0CQu27ecaqcqTXx/6qmwtz+y66Y57QHBbTb/"));
             assertEquals(
-                    Fixtures.lines("config/known_hosts").getLast(),
+                    ReleasedFixtures.lines("config/known_hosts").getLast(),
                     remote.hostKey().orElseThrow().strip());
         }
     }
@@ -187,11 +188,11 @@ class ReleasedStorageTest {
         EventJson json = new EventJson();
         for (int i = 0; i < journal.entries().size(); i++) {
             JsonNode rewritten =
-                    ReleasedJson.parse(json.toLine(journal.entries().get(i)));
+                    ReleasedJsonComparison.parse(json.toLine(journal.entries().get(i)));
             // Fields may be added, but the released ones must be identical.
             rewritten.path("changes").forEach(change -> ((ObjectNode) change).remove("affectsAllNodes"));
             String line = lines.get(i);
-            ReleasedJson.parse(line)
+            ReleasedJsonComparison.parse(line)
                     .properties()
                     .forEach(field -> assertEquals(field.getValue(), rewritten.get(field.getKey()), line));
         }

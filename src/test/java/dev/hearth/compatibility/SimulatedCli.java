@@ -39,12 +39,16 @@ final class SimulatedCli implements AutoCloseable {
         this(directory, planFixture, simulator -> simulator);
     }
 
-    /** @param backend may replace parts of the simulator, such as its storage */
+    /**
+     * Creates a CLI for a new simulated homelab.
+     *
+     * @param backend may replace some of the simulated adapters, such as the storage
+     */
     SimulatedCli(Path directory, String planFixture, Function<PracticeAdapters, Adapters> backend) throws IOException {
         this.directory = directory;
         this.backend = new ForwardingAdapters(backend.apply(simulator));
-        Fixtures.copy("plans/" + planFixture, planFile());
-        Fixtures.copy("secrets.yaml", directory.resolve("secrets.yaml"));
+        ReleasedFixtures.copy("plans/" + planFixture, planFile());
+        ReleasedFixtures.copy("secrets.yaml", directory.resolve("secrets.yaml"));
     }
 
     Path planFile() {

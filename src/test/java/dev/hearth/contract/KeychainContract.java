@@ -46,7 +46,7 @@ public abstract class KeychainContract {
         assertEquals(
                 Optional.of(Map.of(SecretRef.gitToken(), Secret.of("later"))),
                 keychain().read("home"),
-                "nothing is left of what was kept before");
+                "storing must replace all earlier secrets");
         keychain().remove("home");
         assertFalse(keychain().isEnabledFor("home"));
         assertEquals(Optional.empty(), keychain().read("home"));
@@ -61,9 +61,11 @@ public abstract class KeychainContract {
         assertEquals(Optional.empty(), keychain().read("cabin"));
         assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().read("home")));
         assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().store("cabin", PASSWORDS)));
-        assertFalse(keychain().isEnabledFor("cabin"), "what was not kept is not looked for");
+        assertFalse(keychain().isEnabledFor("cabin"), "a failed write must not enable the keychain for the cluster");
         assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().remove("home")));
-        assertFalse(keychain().isEnabledFor("home"), "nobody wants it any more");
+        assertFalse(
+                keychain().isEnabledFor("home"),
+                "the keychain must be disabled for the cluster even if the entry cannot be deleted");
     }
 
     private static ProblemCode problemCodeOf(org.junit.jupiter.api.function.Executable task) {

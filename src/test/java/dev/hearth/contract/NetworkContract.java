@@ -78,7 +78,7 @@ public abstract class NetworkContract {
     }
 
     @Test
-    protected void returnsPongSansAndCaChecksumOfK3sServer() throws Exception {
+    protected void returnsPingResultSansAndCaChecksumOfK3sServer() throws Exception {
         TestEndpoint endpoint = k3sEndpoint();
         ApiPingResult response =
                 endpoint.network().pingApi(endpoint.address(), LONG_TIMEOUT).orElseThrow();

@@ -61,9 +61,10 @@ public abstract class RecoveryKitsContract {
         Optional<String> checksum = kits().checksum(kitPath("kit.age"));
         assertTrue(checksum.orElseThrow().matches("[0-9a-f]{64}"));
         kits().readFiles(kitPath("kit.age"), PASSPHRASE);
-        assertEquals(checksum, kits().checksum(kitPath("kit.age")), "reading changes nothing");
+        assertEquals(checksum, kits().checksum(kitPath("kit.age")), "reading must not change the checksum");
         kits().write(kitPath("kit.age"), PASSPHRASE, FILES);
-        assertNotEquals(checksum, kits().checksum(kitPath("kit.age")), "the same files, another file");
+        assertNotEquals(
+                checksum, kits().checksum(kitPath("kit.age")), "rewriting the same content must change the checksum");
     }
 
     @Test

@@ -103,7 +103,7 @@ public abstract class RemoteHostsContract {
                     new CommandResult(0, sha256(text.getBytes(StandardCharsets.UTF_8)) + "\n", ""),
                     host.run(NodeCommands.fileChecksum(path)));
             String stamp = host.run(NodeCommands.fileStamp(path)).stdout();
-            assertTrue(stamps.add(stamp), () -> "of another file: " + stamp);
+            assertTrue(stamps.add(stamp), () -> "a rewritten file must have a new stamp: " + stamp);
             assertEquals(stamp, host.run(NodeCommands.fileStamp(path)).stdout());
         }
     }

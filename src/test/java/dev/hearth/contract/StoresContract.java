@@ -71,7 +71,9 @@ public abstract class StoresContract {
                         .builtAt());
         clusters.markRemoved("home");
         clusters.markRemoved("never");
-        assertTrue(clusters.list().stream().allMatch(saved -> saved.builtAt().isEmpty()), "it stands no more");
+        assertTrue(
+                clusters.list().stream().allMatch(saved -> saved.builtAt().isEmpty()),
+                "a removed cluster must have no build time");
         assertEquals(
                 ProblemCode.STORE_MISSING,
                 assertThrows(ProblemException.class, () -> clusters.load("never"))
@@ -94,15 +96,21 @@ public abstract class StoresContract {
                 clusters.list().stream()
                         .map(ClusterStore.StoredCluster::lastHealthCheck)
                         .toList(),
-                "it did not stand then");
+                "a health check from before the cluster was built must be ignored");
 
         clusters.recordHealthCheck("home", healthCheck);
         assertEquals(Optional.of(healthCheck), clusters.list().getFirst().lastHealthCheck());
         clusters.markBuilt("home", healthCheck.checkedAt().plusSeconds(1));
-        assertEquals(Optional.empty(), clusters.list().getFirst().lastHealthCheck(), "it was built anew since");
+        assertEquals(
+                Optional.empty(),
+                clusters.list().getFirst().lastHealthCheck(),
+                "a health check from before the latest build must be ignored");
         clusters.markRemoved("home");
         clusters.markBuilt("home", Instant.EPOCH);
-        assertEquals(Optional.empty(), clusters.list().getFirst().lastHealthCheck(), "that was another");
+        assertEquals(
+                Optional.empty(),
+                clusters.list().getFirst().lastHealthCheck(),
+                "a health check of a removed cluster with the same name must be ignored");
     }
 
     @Test

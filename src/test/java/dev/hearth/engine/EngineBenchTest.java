@@ -70,7 +70,10 @@ class EngineBenchTest {
         return best;
     }
 
-    /** Measures the baseline without an engine: each lane starts its threads one after another. */
+    /**
+     * Measures the baseline without an engine. Each of the {@code lanes} parallel workers starts its threads one after
+     * another.
+     */
     private static double measureBareThreads(int size, int lanes) throws Exception {
         double best = Double.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {

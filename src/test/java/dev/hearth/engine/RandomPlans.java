@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.StepId;
@@ -44,7 +44,7 @@ public final class RandomPlans {
                 }
             }
             RetryPolicy retryPolicy = new RetryPolicy(
-                    Message.verbatim("world"),
+                    LocalizableMessage.verbatim("world"),
                     Duration.ofMillis(500),
                     Duration.ofSeconds(random.nextInt(90)),
                     Duration.ofSeconds(10),

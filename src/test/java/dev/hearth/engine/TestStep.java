@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
@@ -43,7 +43,7 @@ public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction
 
     public static RetryPolicy defaultRetryPolicy() {
         return new RetryPolicy(
-                Message.verbatim("the world"),
+                LocalizableMessage.verbatim("the world"),
                 Duration.ofMillis(500),
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(10),
@@ -53,7 +53,9 @@ public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction
     /** Returns a step that is already satisfied. */
     public static TestStep satisfied(String id, String... dependencies) {
         return new TestStep(
-                info(id, dependencies), context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {});
+                info(id, dependencies),
+                context -> ProbeResult.satisfied(LocalizableMessage.verbatim("there")),
+                context -> {});
     }
 
     /** Returns a step that is needed until it has been applied. */
@@ -62,8 +64,8 @@ public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction
         return new TestStep(
                 info(id, dependencies),
                 context -> done[0]
-                        ? ProbeResult.satisfied(Message.verbatim("made"))
-                        : ProbeResult.needed(Message.verbatim("missing")),
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("made"))
+                        : ProbeResult.needed(LocalizableMessage.verbatim("missing")),
                 context -> done[0] = true);
     }
 

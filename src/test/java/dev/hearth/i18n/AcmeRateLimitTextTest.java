@@ -4,13 +4,13 @@ package dev.hearth.i18n;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,7 +27,7 @@ class AcmeRateLimitTextTest {
                 "home.example.com",
                 source,
                 new GitTarget.None(),
-                new RecoverySpec("kit", null, null),
+                new RecoveryKitSpec("kit", null, null),
                 List.of(),
                 false);
     }
@@ -73,7 +73,7 @@ class AcmeRateLimitTextTest {
         assertFalse(
                 AcmeRateLimitText.of(acmePlatform(stagingOnly), Optional.empty(), TEXTS)
                         .contains("7 days"),
-                "the trial server counts otherwise");
+                "the staging server has different rate limits");
     }
 
     @Test
@@ -81,7 +81,9 @@ class AcmeRateLimitTextTest {
         assertEquals(
                 TEXTS.get("budget.kept", Map.of("server", "ca.home.example.com", "evidence", "until 2027-01-01")),
                 AcmeRateLimitText.of(
-                        acmePlatform(PRIVATE_ACME), Optional.of(Message.verbatim("until 2027-01-01")), TEXTS));
+                        acmePlatform(PRIVATE_ACME),
+                        Optional.of(LocalizableMessage.verbatim("until 2027-01-01")),
+                        TEXTS));
     }
 
     @Test
@@ -89,6 +91,8 @@ class AcmeRateLimitTextTest {
         assertEquals(
                 TEXTS.get("budget.own"),
                 AcmeRateLimitText.of(
-                        platformWith(new CertificateSource.PrivateCa()), Optional.of(Message.verbatim("x")), TEXTS));
+                        platformWith(new CertificateSource.PrivateCa()),
+                        Optional.of(LocalizableMessage.verbatim("x")),
+                        TEXTS));
     }
 }

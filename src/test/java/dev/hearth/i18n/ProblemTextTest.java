@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.network.AddressConflictCode;
 import dev.hearth.domain.network.AddressOwner;
-import dev.hearth.domain.network.ConflictCode;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class ProblemTextTest {
 
     @Test
     void resolvesTextReferencesInArguments() {
-        String found = render(conflict(ConflictCode.OVERLAP, "@owner.node:node1", "@owner.dhcp"))
+        String found = render(conflict(AddressConflictCode.OVERLAP, "@owner.node:node1", "@owner.dhcp"))
                 .found();
         assertTrue(
                 found.toLowerCase(Locale.ENGLISH).contains(ENGLISH.get("owner.node", Map.of("name", "node1"))), found);
@@ -39,7 +39,7 @@ class ProblemTextTest {
     }
 
     @Test
-    void omitsOptionalPartsAndPutsRawMessageBeforeFix() {
+    void omitsMissingOptionalTextsAndPutsRawMessageBeforeFix() {
         ProblemText text =
                 render(Problem.blocking(ProblemCode.IMAGE_FAILED, Map.of("node", "node2", "image", "traefik:v3"))
                         .withDetail("failed to extract layer\n"));
@@ -55,7 +55,7 @@ class ProblemTextTest {
     }
 
     @Test
-    void doesNotRepeatRawMessageThatFoundIncludes() {
+    void omitsDetailWhenDescriptionAlreadyQuotesRawMessage() {
         ProblemText text = render(Problem.blocking(ProblemCode.K3S_PORT_TAKEN, Map.of("node", "node1"))
                 .withDetail("bind: address already in use"));
         assertEquals("k3s reported: bind: address already in use", text.found());
@@ -77,10 +77,10 @@ class ProblemTextTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ConflictCode.class, names = "OVERLAP", mode = EnumSource.Mode.EXCLUDE)
-    void eachConflictCodeHasOwnTexts(ConflictCode code) {
+    @EnumSource(value = AddressConflictCode.class, names = "OVERLAP", mode = EnumSource.Mode.EXCLUDE)
+    void eachConflictCodeHasOwnTexts(AddressConflictCode code) {
         ProblemText specific = render(conflict(code, "@owner.pool", "@owner.vip"));
-        ProblemText overlap = render(conflict(ConflictCode.OVERLAP, "@owner.pool", "@owner.vip"));
+        ProblemText overlap = render(conflict(AddressConflictCode.OVERLAP, "@owner.pool", "@owner.vip"));
         assertNotEquals(overlap.title(), specific.title());
         assertNotEquals(overlap.found(), specific.found());
 
@@ -110,10 +110,13 @@ class ProblemTextTest {
         assertTrue(
                 render(dynamic).fix().contains("the Network page"),
                 render(dynamic).fix());
-        assertFalse(render(dynamic.withArg("code", "command-line")).fix().contains("page"), "a terminal has none");
+        assertFalse(render(dynamic.withArg("code", "command-line")).fix().contains("page"), "the CLI has no pages");
     }
 
-    /** Two servers tolerate fewer failures than three servers of which one is slow. */
+    /**
+     * The advice must not lead to a two-server cluster, which tolerates fewer failures than three servers of which one
+     * has a slow disk.
+     */
     @ParameterizedTest
     @EnumSource(
             value = ProblemCode.class,
@@ -123,9 +126,12 @@ class ProblemTextTest {
         assertTrue(fix.contains("unless that leaves two servers"), fix);
     }
 
-    /** Restarting all servers of a cluster at once loses quorum. */
+    /**
+     * In a running cluster the advice is to reboot one node at a time, because rebooting all servers at once loses
+     * quorum.
+     */
     @Test
-    void infoSeverityCanHaveOwnFix() {
+    void informationalProblemCanHaveDifferentFixThanWarning() {
         Map<String, String> node = Map.of("node", "node1");
         assertTrue(
                 render(Problem.info(ProblemCode.PREFLIGHT_REBOOT, node)).fix().contains("one node at a time"));
@@ -136,7 +142,7 @@ class ProblemTextTest {
 
     @ParameterizedTest
     @EnumSource(value = ProblemCode.class, names = "PREFLIGHT_.*", mode = EnumSource.Mode.MATCH_ALL)
-    void infoFindingsMentionNoCheckbox(ProblemCode code) {
+    void informationalProblemsDoNotAskUserToAcceptThem(ProblemCode code) {
         Problem info = Problem.info(code, Map.of("node", "node1"));
         assertFalse(
                 render(info).fix().toLowerCase(Locale.ENGLISH).contains("accept this"),
@@ -173,7 +179,7 @@ class ProblemTextTest {
         assertEquals(described, used);
     }
 
-    private static Problem conflict(ConflictCode code, String owner, String other) {
+    private static Problem conflict(AddressConflictCode code, String owner, String other) {
         return Problem.blocking(
                 ProblemCode.ADDRESS_CONFLICT,
                 Map.of("code", code.id(), "owner", owner, "other", other, "addresses", "192.168.5.9"));

@@ -25,7 +25,7 @@ class AdoptionLabTest {
     @Test
     void addsServerToManuallyInstalledCluster(@TempDir Path directory) throws IOException {
         Lab.resetNodes(3);
-        ManualInstall.createCluster(2);
+        ManualK3sInstall.createCluster(2);
         List<String> before = k3sState("node1", "node2");
         HearthCli hearth = adopt(directory);
         hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13").assertSuccess();
@@ -37,7 +37,7 @@ class AdoptionLabTest {
     @Test
     void monitorsAndAddsAgentToSingleServerWithoutVip(@TempDir Path directory) throws IOException {
         Lab.resetNodes(3);
-        ManualInstall.createCluster(1);
+        ManualK3sInstall.createCluster(1);
         // kube-vip releases the VIP only if it shuts down gracefully, so the address is also removed explicitly.
         Lab.ssh("node1", """
                 /usr/local/bin/k3s kubectl --kubeconfig /etc/rancher/k3s/k3s.yaml -n kube-system \\
@@ -58,7 +58,10 @@ class AdoptionLabTest {
         assertEquals(List.of("node1", "node3"), hearth.kubectl().nodeNames());
     }
 
-    /** Generates a plan file from node1's cluster, and accepts the preflight warnings that node3 will have. */
+    /**
+     * Generates a plan file from node1's cluster with {@code hearth adopt}, and marks the preflight warnings that are
+     * expected for node3 as accepted.
+     */
     private static HearthCli adopt(Path directory) throws IOException {
         HearthCli hearth = HearthCli.in(directory);
         hearth.run(

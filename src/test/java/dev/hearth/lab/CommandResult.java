@@ -96,7 +96,10 @@ record CommandResult(int exitCode, String output, double seconds) {
                 .orElseThrow(() -> new AssertionError(step + " did not complete:\n" + output));
     }
 
-    /** Returns the duration of the command's last run, which excludes JVM startup, preflight checks and the review. */
+    /**
+     * Returns the duration of the last plan run within the command. This excludes JVM startup, the preflight checks and
+     * the dry run for review.
+     */
     double runSeconds() {
         return took(events("run-ended").getLast());
     }

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The current code must take over the cluster, local files and Git repository that the oldest supported version
- * created.
+ * Checks that the current code can take over the cluster, local files and Git repository that the oldest supported
+ * version of Hearth created.
  */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
@@ -22,10 +22,10 @@ class CompatibilityLabTest {
     @Test
     void clusterBuiltByOldestVersionIsHealthyAndNeedsNoChanges(@TempDir Path directory) throws IOException {
         Lab.requireOffline("its Git host");
-        HearthCli current = FullPlatform.prepare(directory, 3);
+        HearthCli current = FullPlatformFixture.prepare(directory, 3);
         HearthCli oldest = current.atCommit(OLDEST_SUPPORTED_COMMIT);
         oldest.run("apply").assertSuccess().report("build with the oldest version");
-        FullPlatform.assertWorking(oldest);
+        FullPlatformFixture.assertWorking(oldest);
         oldest.kubectl().awaitPodsReady();
         String gitHead = SimulatedInternet.gitHead();
 
@@ -34,6 +34,6 @@ class CompatibilityLabTest {
         current.run("status", "--steps").assertHealthy();
 
         assertEquals(gitHead, SimulatedInternet.gitHead(), "no commit may be pushed to the repository");
-        FullPlatform.assertWorking(current);
+        FullPlatformFixture.assertWorking(current);
     }
 }

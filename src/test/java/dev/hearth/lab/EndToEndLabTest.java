@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 class EndToEndLabTest {
     @Test
     void buildsPlatformThenAddsNodeThenFindsNothingToChange(@TempDir Path directory) throws IOException {
-        HearthCli hearth = FullPlatform.prepare(directory, 2);
+        HearthCli hearth = FullPlatformFixture.prepare(directory, 2);
 
         CommandResult build = hearth.run("apply").assertSuccess();
         build.report("build all components on two servers");
         assertTrue(build.changedSteps().contains("node2/join-server"), build.output());
-        FullPlatform.assertWorking(hearth);
+        FullPlatformFixture.assertWorking(hearth);
 
         hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13")
                 .assertSuccess()
@@ -31,6 +31,6 @@ class EndToEndLabTest {
         hearth.run("apply").assertNoChanges().report("second apply");
         hearth.kubectl().awaitPodsReady();
         hearth.run("status").assertHealthy();
-        FullPlatform.assertWorking(hearth);
+        FullPlatformFixture.assertWorking(hearth);
     }
 }

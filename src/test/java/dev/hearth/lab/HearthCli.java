@@ -91,7 +91,7 @@ final class HearthCli {
         List<String> arguments = new ArrayList<>(program);
         arguments.addAll(List.of(command.split(" ")));
         arguments.add(plan.path().toString());
-        // export contacts no node, so it takes no secrets.
+        // The export command contacts no node, so it needs no secrets.
         if (!command.equals("export")) {
             arguments.addAll(List.of("--secrets", secrets.toString()));
         }

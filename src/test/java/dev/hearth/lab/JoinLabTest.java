@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinLabTest {
     private static final int JOINS = Integer.getInteger("hearth.joins", 2);
     /**
-     * The k3s stand-in promotes etcd learners at this interval. The joins are spread across it, because starting at the
-     * same phase every time would bias the result.
+     * The offline lab's substitute for k3s promotes etcd learners at this interval. The start times of the joins are
+     * spread across the interval, because starting at the same point in it every time would bias the result.
      */
     private static final int PROMOTION_INTERVAL_MILLIS = 5_000;
 
@@ -39,14 +39,15 @@ class JoinLabTest {
         hearth.plan().writeControlPlane(2);
         hearth.run("apply").assertSuccess();
         for (int turn = 0; turn < 2 * JOINS; turn++) {
-            StartTimes before = StartTimes.of(kubectl, "node1", "node2");
+            ServiceAndPodStartTimes before = ServiceAndPodStartTimes.of(kubectl, "node1", "node2");
             TimeUnit.MILLISECONDS.sleep((long) turn / 2 * PROMOTION_INTERVAL_MILLIS / JOINS);
-            // ABBA order, so that a host that gradually slows down or speeds up favors neither method.
+            // Alternate the two methods in ABBA order, so that a host that gradually slows down or speeds up favors
+            // neither.
             if (turn % 4 == 0 || turn % 4 == 3) {
-                manual.add(ManualInstall.joinThirdServer(kubectl.kubeconfig()));
+                manual.add(ManualK3sInstall.joinThirdServer(kubectl.kubeconfig()));
             } else {
                 joinWithHearth(hearth);
-                before.assertNotRestarted(StartTimes.of(kubectl, "node1", "node2"));
+                before.assertNotRestarted(ServiceAndPodStartTimes.of(kubectl, "node1", "node2"));
             }
             removeThirdServer(kubectl);
         }

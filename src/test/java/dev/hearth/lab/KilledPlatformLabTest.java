@@ -19,8 +19,8 @@ class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final int KILLS = 30;
     /**
-     * The longest delay between a run's first change and the kill; the mean is a quarter of it. With half this value,
-     * the kills are used up before Traefik and Argo CD are installed.
+     * The longest delay between a run's first change and the kill; the mean delay is a quarter of it. With half this
+     * value, all kills would happen before Traefik and Argo CD are installed.
      */
     private static final int MAX_DELAY_MILLIS = 30_000;
 
@@ -29,13 +29,16 @@ class KilledPlatformLabTest {
     @TempDir
     private Path directory;
 
-    /** If a build finishes before all kills are used, another one starts on empty nodes. */
+    /**
+     * If a build finishes before Hearth has been killed the planned number of times, another build starts on empty
+     * nodes.
+     */
     @Test
     void interruptedBuildProducesSameObjectsAsUninterruptedBuild() throws Exception {
         System.out.println("lab: -Dhearth.seed=" + SEED);
         HearthCli uninterrupted = prepare("uninterrupted");
         uninterrupted.run("apply").assertSuccess();
-        String expected = DesiredState.of(uninterrupted.kubectl());
+        String expected = ClusterObjectDump.of(uninterrupted.kubectl());
         int kills = 0;
         while (kills < KILLS) {
             HearthCli interrupted = prepare("after-" + kills);
@@ -44,7 +47,7 @@ class KilledPlatformLabTest {
             }
             interrupted.run("apply").assertSuccess();
             interrupted.run("apply").assertNoChanges();
-            assertEquals(expected, DesiredState.of(interrupted.kubectl()));
+            assertEquals(expected, ClusterObjectDump.of(interrupted.kubectl()));
             System.out.println("lab: " + expected.lines().count() + " objects are identical after " + kills + " kills");
         }
     }
@@ -66,6 +69,6 @@ class KilledPlatformLabTest {
     }
 
     private HearthCli prepare(String name) throws IOException {
-        return FullPlatform.prepare(Files.createDirectory(directory.resolve(name)), 3);
+        return FullPlatformFixture.prepare(Files.createDirectory(directory.resolve(name)), 3);
     }
 }

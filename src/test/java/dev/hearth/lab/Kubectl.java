@@ -54,8 +54,8 @@ record Kubectl(Path kubeconfig) {
     }
 
     /**
-     * Waits until Argo CD has synced every component. Argo CD compares its own Application again whenever one of its
-     * pods changes, and reports Unknown meanwhile.
+     * Waits until Argo CD has synced every component. Whenever one of its own pods changes, Argo CD re-evaluates its
+     * own Application and reports it as Unknown in the meantime.
      */
     void awaitApplicationsSynced() {
         assertEquals(

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Controls the lab's nodes through {@code src/lab/lab}. The lab must have been set up in online or offline mode. */
+/**
+ * Controls the lab, a set of Debian containers that act as nodes, through the script {@code src/lab/lab}. The lab must
+ * have been set up in online or offline mode.
+ */
 final class Lab {
     static final Path STATE = Path.of(System.getenv().getOrDefault("HEARTH_LAB", "/var/tmp/hearth-lab"));
     static final Path SCRIPT = Path.of("src/lab/lab").toAbsolutePath();
@@ -24,12 +27,17 @@ final class Lab {
     static final String SUDO_PASSWORD = "correct-horse";
     static final String VIP = "192.168.5.200";
     static final String INGRESS_IP = "192.168.5.201";
-    /** Detects hangs only: it is far longer than any operation takes, because no lab test is about speed. */
+    /**
+     * A timeout that only detects hangs. It is far longer than any operation takes, because no lab test asserts on
+     * speed.
+     */
     static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private Lab() {}
 
-    /** Returns whether the lab uses stand-ins and the simulated internet instead of the real internet. */
+    /**
+     * Returns whether the lab uses local substitutes for upstream software and services instead of the real internet.
+     */
     static boolean isOffline() {
         Path mode = STATE.resolve("mode");
         assertTrue(Files.exists(mode), "The lab is not set up. Run the tests with src/lab/run-tests.");

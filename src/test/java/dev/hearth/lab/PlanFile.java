@@ -27,7 +27,8 @@ final class PlanFile {
     }
 
     /**
-     * Returns the {@code advanced} section that selects the lab's versions. Online, these are the ones Hearth ships.
+     * Returns the plan's {@code advanced} section, which selects the component versions for the lab. The online lab
+     * uses the versions that Hearth ships.
      */
     static String releasesSection() {
         return Lab.isOffline() ? "advanced: {releases: " + SimulatedInternet.RELEASES + "}\n" : "";
@@ -52,7 +53,8 @@ final class PlanFile {
                 .mapToObj(i ->
                         "  - {name: node%d, host: 192.168.5.%d}\n".formatted(i, nodeOctets.getOrDefault(i, 10 + i)))
                 .collect(Collectors.joining());
-        // Containers have no kernel or clock of their own. The extra node is the one that a test may add later.
+        // Accept the virtualization and time sync warnings, because containers have no kernel or clock of their own.
+        // One extra node is included, which a test may add later.
         String accepted = IntStream.rangeClosed(1, servers + 1)
                 .mapToObj(i -> "  - node%1$d/os.virt\n  - node%1$d/time.sync\n".formatted(i))
                 .collect(Collectors.joining());

@@ -58,7 +58,7 @@ class PlatformLabTest {
     @BeforeAll
     static void resetLab() throws IOException {
         Lab.requireOffline("its ACME servers, Route 53 API and Git host");
-        hearth = FullPlatform.prepare(directory, 3);
+        hearth = FullPlatformFixture.prepare(directory, 3);
         kubectl = hearth.kubectl();
         emptyNodeContents = nodeContents("node1");
     }
@@ -67,7 +67,7 @@ class PlatformLabTest {
     @Order(1)
     void buildsEveryComponentInOneRun() throws IOException {
         hearth.run("apply").assertSuccess().report("build all components");
-        FullPlatform.assertWorking(hearth);
+        FullPlatformFixture.assertWorking(hearth);
     }
 
     @Test
@@ -79,7 +79,8 @@ class PlatformLabTest {
     @Test
     @Order(3)
     void recreatesOnlyTheDeletedObject() {
-        // Bypasses the VIP, which disappears with the DaemonSet while kubectl is still waiting for the deletion.
+        // Connect to a server directly. The VIP disappears with the DaemonSet, while kubectl is still waiting for the
+        // deletion.
         kubectl.run("--server=https://192.168.5.11:6443", "-n", "kube-system", "delete", "daemonset", "kube-vip-ds");
         assertEquals(
                 List.of("cluster/kube-vip"), hearth.run("apply").assertSuccess().changedSteps());
@@ -112,7 +113,7 @@ class PlatformLabTest {
 
     @Test
     @Order(5)
-    void drillMovesVip() {
+    void failoverDrillMovesVip() {
         System.out.println("lab: drill: " + hearth.run("drill").assertSuccess().evidence("cluster/failover"));
     }
 
@@ -159,9 +160,9 @@ class PlatformLabTest {
     @Order(8)
     void addsReplacementServerWithoutRestartingAnything() throws IOException {
         Lab.run("replace", "node3");
-        FullPlatform.writePlan(hearth, 2);
+        FullPlatformFixture.writePlan(hearth, 2);
         kubectl.awaitPodsReady();
-        StartTimes before = StartTimes.of(kubectl, "node1", "node2");
+        ServiceAndPodStartTimes before = ServiceAndPodStartTimes.of(kubectl, "node1", "node2");
         hearth.run(
                         "add-node",
                         "--name",
@@ -172,7 +173,7 @@ class PlatformLabTest {
                         "node3=" + Lab.hostKey("node3"))
                 .assertSuccess()
                 .report("add a third server");
-        before.assertNotRestarted(StartTimes.of(kubectl, "node1", "node2"));
+        before.assertNotRestarted(ServiceAndPodStartTimes.of(kubectl, "node1", "node2"));
         hearth.run("apply").assertNoChanges();
     }
 
@@ -227,7 +228,7 @@ class PlatformLabTest {
     }
 
     private static String dashboardStatus() {
-        return FullPlatform.httpStatus("traefik", "/dashboard/", SimulatedInternet.ACME_PRODUCTION_ROOT);
+        return FullPlatformFixture.httpStatus("traefik", "/dashboard/", SimulatedInternet.ACME_PRODUCTION_ROOT);
     }
 
     private static Set<String> nodeContents(String node) {

@@ -29,7 +29,10 @@ record RunningCommand(Process process, Path log) {
         return startedSteps().reduce("none", (earlier, later) -> later);
     }
 
-    /** Does not parse the log as JSON, because its last line may be incomplete. */
+    /**
+     * Returns the IDs of the steps that have started. The log is not parsed as JSON, because its last line may be
+     * incomplete.
+     */
     private Stream<String> startedSteps() {
         return STEP_ACTING.matcher(output()).results().map(match -> match.group(1));
     }

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.io.TempDir;
 class SnapshotLabTest {
     private static final String SNAPSHOTS = "/var/lib/rancher/k3s/server/db/snapshots/";
     private static final String RESTORE_MARKER = "/var/lib/rancher/k3s/server/hearth-restore";
-    /** A ConfigMap that is created after the snapshot is taken. */
+    /**
+     * The name of a ConfigMap that is created after the snapshot is taken, and must therefore be gone after a restore.
+     */
     private static final String CANARY = "created-after-snapshot";
 
     @TempDir
@@ -64,7 +66,7 @@ class SnapshotLabTest {
 
     @Test
     @Order(2)
-    void applyStartsServersThatWereAllStopped() {
+    void applyStartsServersWhenAllAreStopped() {
         for (String node : List.of("node1", "node2", "node3")) {
             Lab.ssh(node, "systemctl disable --now k3s");
         }

@@ -70,11 +70,11 @@ class TroubleLabTest {
     @Order(2)
     void addsThirdServerWithoutRestartingAnything() {
         Lab.run("up", "3");
-        StartTimes before = StartTimes.of(kubectl, "node1", "node2");
+        ServiceAndPodStartTimes before = ServiceAndPodStartTimes.of(kubectl, "node1", "node2");
         hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13")
                 .assertSuccess()
                 .report("add a third server");
-        before.assertNotRestarted(StartTimes.of(kubectl, "node1", "node2"));
+        before.assertNotRestarted(ServiceAndPodStartTimes.of(kubectl, "node1", "node2"));
     }
 
     @Test
@@ -140,7 +140,10 @@ class TroubleLabTest {
         assertConverges(lastOutput);
     }
 
-    /** The second server gets the longest outage: once it is a voting member, the first has no quorum without it. */
+    /**
+     * The second server gets the longest outage, because once it is a voting etcd member, the first server has no
+     * quorum without it.
+     */
     @Test
     @Order(6)
     void networkOutageDuringJoinNeedsAtMostOneMoreRun() throws Exception {

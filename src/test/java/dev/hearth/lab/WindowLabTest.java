@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Drives the UI with the keyboard against empty lab nodes: plans, checks and builds a cluster, restores a snapshot, and
- * then imports the cluster into a second installation. Runs on the lab's workstation.
+ * then imports the cluster into a second Hearth installation. Runs on the lab's workstation.
  */
 @Tag("desk")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -102,7 +102,10 @@ class WindowLabTest {
         advanceTo(PageId.NODES);
     }
 
-    /** No node is configured yet, so only this computer scans. It is also the gateway, and does not probe itself. */
+    /**
+     * Runs the network scan. No node is configured yet, so only this computer scans. The scan does not find the
+     * gateway, because this computer is the gateway and does not probe itself.
+     */
     private void scanNetwork() {
         long start = System.nanoTime();
         keys.tabTo("look").press(KeyCode.ENTER);
@@ -147,7 +150,10 @@ class WindowLabTest {
         keys.tabTo("host-key-trust").press(KeyCode.ENTER);
     }
 
-    /** Containers have no kernel or clock of their own. No other preflight check may fail. */
+    /**
+     * Accepts the preflight warnings that arise because containers have no kernel or clock of their own. No other
+     * preflight check may fail.
+     */
     private void acceptContainerWarnings() {
         for (String check : List.of("os-virt", "time-sync")) {
             String checkBoxId = Fx.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()

@@ -15,7 +15,7 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
@@ -35,7 +35,7 @@ class CertManagerManifestsTest {
             "home.example.com",
             new PrivateCa(),
             new GitTarget.None(),
-            new RecoverySpec("kit.age", null, null),
+            new RecoveryKitSpec("kit.age", null, null),
             List.of(),
             false);
     private static final List<ExternalServiceSpec> SERVICES =
@@ -151,7 +151,7 @@ class CertManagerManifestsTest {
                 wildcard.stringMap("spec").get("dnsNames"));
         assertNull(
                 wildcard.stringMap("spec").get("usages"),
-                "another request would be another certificate of the week's five");
+                "changing the usages would reissue the certificate and count against the limit of five per week");
         assertEquals(
                 TraefikManifests.CERTIFICATE.name(),
                 wildcard.text("spec", "secretName").orElseThrow());
@@ -173,7 +173,7 @@ class CertManagerManifestsTest {
                         .get("dnsNames"));
     }
 
-    /** Without this usage, no page opens on an iPhone, iPad or Mac (support.apple.com/103769). */
+    /** Without the server auth key usage, iOS and macOS reject the certificate (support.apple.com/103769). */
     @Test
     void privateCaCertificateHasServerAuthUsage() {
         assertEquals(
@@ -219,7 +219,7 @@ class CertManagerManifestsTest {
         assertEquals(
                 usePublicResolvers,
                 CertManagerManifests.usesPublicResolvers(asLiveObject(installed.getLast())),
-                "read back by who does not know");
+                "the setting can be read back from the deployed controller");
         Map<?, ?> container = (Map<?, ?>) ((List<?>) YamlDocuments.mappingAt(
                                 YamlDocuments.mutableContent(installed.getLast()), "spec", "template", "spec")
                         .get("containers"))

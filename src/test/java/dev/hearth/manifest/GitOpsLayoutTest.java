@@ -12,7 +12,7 @@ import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ class GitOpsLayoutTest {
             "home.example.com",
             new CertificateSource.PrivateCa(),
             new GitTarget.Ssh("git@git.home.example.com:home.git", "main", null),
-            new RecoverySpec("kit.age", null, null),
+            new RecoveryKitSpec("kit.age", null, null),
             List.of(),
             false);
 
@@ -136,14 +136,14 @@ class GitOpsLayoutTest {
                         .replaceAll("(?m): \"((?!2)[^\"]*)\"$", ": $1"));
         assertFalse(
                 layout.application(layout.components().getFirst(), false).yaml().contains("automated"),
-                "until the hand-over it syncs when told to");
+                "the Application syncs manually until auto-sync is enabled");
         assertFalse(
                 layout.files().values().stream().anyMatch(text -> text.contains("finalizers")),
-                "a deleted Application must delete nothing");
+                "deleting an Application must not delete its resources");
     }
 
     @Test
-    void applicationsMatchUpstreamSchemaAndMutationsDoNot() throws Exception {
+    void applicationsPassSchemaValidationAndCorruptedCopiesFailIt() throws Exception {
         GitOpsLayout layout =
                 layout(new GitOpsLayout.Component("argocd", "argocd", ArgoCdManifests.uiRoutes(PLATFORM)));
         KubernetesManifest automatic = layout.application(layout.components().getFirst(), true);
@@ -298,17 +298,17 @@ class GitOpsLayoutTest {
         List<KubernetesManifest> found = ArgoCdManifests.install(upstream, privateCaTarget, Optional.empty()).stream()
                 .filter(manifest -> manifest.ref().equals(tlsCerts))
                 .toList();
-        assertEquals(1, found.size(), "in place of upstream's empty one");
+        assertEquals(1, found.size(), "Hearth's ConfigMap replaces the empty upstream one");
         LiveObject object = new LiveObject(tlsCerts, YamlDocuments.mutableContent(found.getFirst()));
         assertEquals(
                 Map.of("git.home.example.com", "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n"),
                 object.stringMap("data"),
-                "by the host alone, without a port");
+                "the key is the host name without a port");
         assertEquals("argocd", object.stringMap("metadata", "labels").get("app.kubernetes.io/part-of"));
         assertTrue(
                 install(Optional.empty()).stream()
                         .noneMatch(manifest -> manifest.ref().equals(tlsCerts)),
-                "a public host needs none");
+                "a host with a public CA needs no entry");
         assertEquals(
                 1,
                 ArgoCdManifests.install(
@@ -320,7 +320,7 @@ class GitOpsLayoutTest {
                         .stream()
                         .filter(manifest -> manifest.ref().equals(tlsCerts))
                         .count(),
-                "upstream's own stays then");
+                "the upstream ConfigMap is kept in that case");
     }
 
     private static GitOpsLayout layout(GitOpsLayout.Component... components) {

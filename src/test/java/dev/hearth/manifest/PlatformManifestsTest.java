@@ -17,7 +17,7 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.release.Releases;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ class PlatformManifestsTest {
         long custom = all.stream()
                 .filter(manifest -> manifest.ref().apiVersion().matches("(metallb|traefik)\\.io/.*"))
                 .count();
-        assertEquals(custom, checked, "kinds that no schema knows");
+        assertEquals(custom, checked, "every custom resource must have a schema");
     }
 
     @Test
@@ -203,7 +203,7 @@ class PlatformManifestsTest {
                 "home.example.com",
                 source,
                 new GitTarget.None(),
-                new RecoverySpec("kit.age", null, null),
+                new RecoveryKitSpec("kit.age", null, null),
                 services,
                 false);
     }

@@ -72,7 +72,7 @@ class SealedSecretSpecTest {
         assertEquals(first, desiredSecret(SealingScope.STRICT).seal(KEYS, Optional.of(live(first))));
         assertFalse(
                 first.equals(desiredSecret(SealingScope.STRICT).seal(KEYS, Optional.empty())),
-                "sealing the same twice gives other bytes");
+                "sealing the same value twice yields different bytes");
         KubernetesManifest clusterWide =
                 desiredSecret(SealingScope.CLUSTER_WIDE).seal(KEYS, Optional.of(live(first)));
         String text = live(clusterWide).stringMap("spec", "encryptedData").get("password");

@@ -55,14 +55,15 @@ class FactsScriptIT {
     }
 
     @Test
-    void nodeIsForeignUnlessCleanOrOwnedByCluster() throws ProblemException {
+    void nodeCountsAsForeignOnlyWithK3sOfAnotherCluster() throws ProblemException {
         assertFalse(NodeFacts.parse("node1", OUTPUT).k3s().isForeignTo("home"));
         assertTrue(NodeFacts.parse("node1", OUTPUT).k3s().isForeignTo("other"));
         assertTrue(NodeFacts.parse("node1", OUTPUT.replace("old.config=home\n", ""))
                 .k3s()
                 .isForeignTo("home"));
         assertFalse(NodeFacts.parse("node1", "survey=1\nend=ok\n").k3s().isForeignTo("home"));
-        // A run that is interrupted before it writes the configuration leaves only the uploaded binary.
+        // A run that is interrupted before it writes config.yaml leaves only the uploaded binary, which must not count
+        // as another cluster's installation.
         assertFalse(
                 NodeFacts.parse("node1", "survey=1\nold.k3s=v1\nend=ok\n").k3s().isForeignTo("home"));
     }
@@ -115,8 +116,8 @@ class FactsScriptIT {
                 NodeFacts.parse("here", scriptOutput("brief"))
                         .sysctl("fs.inotify.max_user_instances")
                         .isPresent(),
-                "low limits are raised by what it says");
-        assertEquals(Optional.empty(), result.first("shell.tmp"), "a file was written");
+                "the brief facts include the inotify limits, so that low ones can be raised");
+        assertEquals(Optional.empty(), result.first("shell.tmp"), "brief mode must not write a file");
         assertEquals(Optional.empty(), result.first("res.disk"));
     }
 

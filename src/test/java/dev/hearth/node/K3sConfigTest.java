@@ -35,7 +35,7 @@ class K3sConfigTest {
                 K3sConfig.parse(withSpecialCharacters.render().revealText()));
     }
 
-    /** Neither an older file without the comment nor a file with a user's comment counts as drift. */
+    /** Comments never count as drift, whether a file from an older Hearth lacks one or the user has added one. */
     @Test
     void ignoresComments() {
         String text = DESIRED.render().revealText();

@@ -11,14 +11,14 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.simulator.fixture.ClusterSpecs;
-import dev.hearth.simulator.fixture.RecordingHosts;
+import dev.hearth.simulator.fixture.RecordingRemoteHosts;
 import dev.hearth.simulator.fixture.StepFixture;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NodeClientTest {
     private static Problem problemFor(String stderr) throws Exception {
-        RecordingHosts hosts = StepFixture.withEmptyNodes().hosts;
+        RecordingRemoteHosts hosts = StepFixture.withEmptyNodes().hosts;
         hosts.stub("write-file", new CommandResult(1, "", stderr));
         RemoteHost host =
                 hosts.connect(ClusterSpecs.servers(2).nodes().getLast().access());

@@ -59,21 +59,22 @@ class NodeOutputParsingTest {
     void recognizesKnownJournalMessages(ProblemCode code, String line) {
         String journal = "level=info msg=\"Starting k3s\"\n" + line + "\nk3s.service: Scheduled restart job\n";
         assertEquals(
-                code, K3sLogSignature.findCause("node2", journal).orElseThrow().code());
+                code,
+                K3sFatalLogPattern.findCause("node2", journal).orElseThrow().code());
     }
 
     @Test
     void findsNoCauseInHarmlessJournal() {
-        assertTrue(K3sLogSignature.findCause("node2", "level=info msg=\"Waiting to retrieve agent configuration\"\n")
+        assertTrue(K3sFatalLogPattern.findCause("node2", "level=info msg=\"Waiting to retrieve agent configuration\"\n")
                 .isEmpty());
     }
 
     @Test
-    void prefersNewestCause() {
+    void reportsMostRecentFailureInJournal() {
         String journal = "no space left on device\nbind: address already in use\n";
         assertEquals(
                 ProblemCode.K3S_PORT_TAKEN,
-                K3sLogSignature.findCause("node2", journal).orElseThrow().code());
+                K3sFatalLogPattern.findCause("node2", journal).orElseThrow().code());
     }
 
     @Test
@@ -101,7 +102,7 @@ class NodeOutputParsingTest {
     }
 
     @Test
-    void neverExposesInputInCommandLine() {
+    void neverPutsStandardInputOnCommandLine() {
         assertFalse(NodeCommands.writeFile("/etc/x", "0600", Secret.of("canary"))
                 .toString()
                 .contains("canary"));

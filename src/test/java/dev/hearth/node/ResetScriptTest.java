@@ -19,13 +19,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks what a reset leaves on a server's disk. The script runs in the local shell with fake systemd and k3s programs.
+ * Checks what the etcd cluster reset script leaves on a server's disk. The script runs in the local shell with fake
+ * systemd and k3s programs.
  */
 @EnabledOnOs(OS.LINUX)
 class ResetScriptTest {
     private static final String PRINT_SUCCESS =
             "echo 'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now'";
-    /** What k3s does before it reads the snapshot. */
+    /** Renames the etcd directory, as k3s does before it reads the snapshot. */
     private static final String MOVE_DATA_ASIDE =
             "mv \"$DB/etcd\" \"$DB/etcd-old-1\"; mkdir \"$DB/etcd\"; echo half > \"$DB/etcd/half\"; cp \"$DB/../hearth-restore\" \"$DB/../meanwhile\"\n";
 
@@ -44,7 +45,7 @@ class ResetScriptTest {
     }
 
     @Test
-    void writesMarkerBeforeMovingData() throws Exception {
+    void writesRestoreMarkerBeforeMovingEtcdData() throws Exception {
         fakeProgram("k3s", MOVE_DATA_ASIDE + PRINT_SUCCESS);
         assertEquals(0, reset());
         assertEquals("snap resetting\n", Files.readString(folder.resolve("server/meanwhile")));
@@ -70,15 +71,15 @@ class ResetScriptTest {
     }
 
     @Test
-    void keepsMarkerWhenEarlierRestoreIsUnfinished() throws Exception {
+    void failedResetKeepsRestoreMarkerWhenEarlierRestoreIsUnfinished() throws Exception {
         Files.writeString(folder.resolve("server/hearth-restore"), "other resetting\n");
         fakeProgram("k3s", MOVE_DATA_ASIDE + "exit 1");
         assertNotEquals(0, reset());
         assertEquals("snap resetting\n", readMarker());
-        assertTrue(Files.exists(folder.resolve("server/db/etcd-old-1")), "nobody knows whose data it is");
+        assertTrue(Files.exists(folder.resolve("server/db/etcd-old-1")), "data of unknown origin is not moved back");
     }
 
-    /** The reset unit keeps running when its run is cancelled. */
+    /** The systemd unit that performs a reset keeps running when the Hearth run that started it is cancelled. */
     @Test
     void waitsForRunningResetOfAnotherSnapshot() throws Exception {
         fakeProgram(

@@ -43,9 +43,9 @@ class SnapshotScriptTest {
         assertEquals(List.of(), list(folder.resolve("none")));
     }
 
-    /** The server's current data is next to its snapshot directory. */
+    /** The script finds the live etcd database relative to the snapshot directory. */
     @Test
-    void listsCurrentDataUnlessRestoreMadeItUnreliable() throws Exception {
+    void listsLiveEtcdDatabaseUnlessRestoreFromAnotherSourceIsUnfinished() throws Exception {
         Path snapshots = Files.createDirectories(folder.resolve("db/snapshots"));
         Files.writeString(
                 Files.createDirectories(folder.resolve("db/etcd/member/snap")).resolve("db"), "123");
@@ -64,7 +64,7 @@ class SnapshotScriptTest {
     }
 
     @Test
-    void derivesOriginFromName() {
+    void derivesSnapshotCreatorFromFileName() {
         assertEquals(
                 EtcdSnapshot.Origin.HEARTH,
                 new EtcdSnapshot("node1", "hearth-20261122-120000-node1-1", 1, Instant.EPOCH).origin());

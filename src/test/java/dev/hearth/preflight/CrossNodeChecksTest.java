@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the comparison of node clocks with the workstation's clock and with each other. */
 class CrossNodeChecksTest {
-    /** Certificates are valid from the moment that the cluster is created, so a slow clock does no harm later. */
+    /**
+     * The workstation's clock matters only for a new cluster, whose certificates are valid from the moment of its
+     * creation. Later, a clock that is behind does no harm.
+     */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -60,7 +63,7 @@ class CrossNodeChecksTest {
                     node.spec(),
                     node.node(),
                     node.facts(),
-                    new ClockReading(seconds(offsets, nodes.size()), seconds(roundTrips, nodes.size()))));
+                    new NodeClockOffset(seconds(offsets, nodes.size()), seconds(roundTrips, nodes.size()))));
         }
         return new CrossNodeChecks(nodes)
                 .run().stream().filter(finding -> finding.check().equals(check)).toList();

@@ -59,7 +59,7 @@ class DnsCredentialVerifierTest {
     }
 
     @Test
-    void usesNewValueEachTime() throws Exception {
+    void usesNewRecordValueForEachTest() throws Exception {
         verify();
         verify();
         assertEquals(2, account.added.size());
@@ -85,7 +85,7 @@ class DnsCredentialVerifierTest {
     }
 
     @Test
-    void namesServerWithoutRecordAndCleansUp() {
+    void namesServerThatLacksRecordAndRemovesRecord() {
         servers.delays = Map.of("ns1.example.com", Duration.ofSeconds(2));
         Problem problem = assertFailsWith(ProblemCode.DNS_NOT_SEEN);
         assertEquals(
@@ -162,18 +162,18 @@ class DnsCredentialVerifierTest {
     }
 
     @Test
-    void usesPublicResolversOnlyWhenReachableWithPublicCaOrOnSplitHorizon() throws Exception {
-        assertFalse(verify().needsPublicResolvers(), "each of them would be waited for");
+    void usesReachablePublicResolversOnlyForPublicCaOrSplitHorizonDns() throws Exception {
+        assertFalse(verify().needsPublicResolvers(), "every query to an unreachable public resolver would time out");
         servers.publicResolverReachable = true;
         assertTrue(verify().needsPublicResolvers());
         authority = null;
         assertFalse(verify().needsPublicResolvers());
         servers.resolved = Optional.of(List.of());
-        assertTrue(verify().needsPublicResolvers(), "the home does not know the domain");
+        assertTrue(verify().needsPublicResolvers(), "the local resolver cannot see the domain's public records");
     }
 
     @Test
-    void cachedEarlierTestRecordIsNotSplitHorizon() throws Exception {
+    void doesNotReportSplitHorizonWhenResolverCachedEarlierTestRecord() throws Exception {
         servers.resolved = Optional.of(List.of("hearth-rehearsal=of a minute ago"));
         assertNull(verify().splitHorizon());
     }

@@ -88,7 +88,7 @@ class LanScannerTest {
     }
 
     @Test
-    void includesObservationsFromNodes() throws InterruptedException {
+    void includesDevicesAndLeasesReportedByNodes() throws InterruptedException {
         NetworkScanResult occupancy = scanWithNodes(new SshAccess.Login.KeyFile("~/.ssh/id", new SecretRef("x")));
         assertEquals(
                 Set.of("192.168.5.1", "192.168.5.11", "192.168.5.9", "192.168.5.77"),

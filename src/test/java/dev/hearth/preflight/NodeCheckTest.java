@@ -50,7 +50,7 @@ class NodeCheckTest {
         "'',hibernate,SHOULD_FIX",
         "'','',NOT_CHECKED"
     })
-    void lidCheckPrefersExternalPowerSetting(String battery, String externalPower, Status status)
+    void laptopLidCheckPrefersExternalPowerSetting(String battery, String externalPower, Status status)
             throws ProblemException {
         assertEquals(
                 status,
@@ -87,7 +87,7 @@ class NodeCheckTest {
                 PreflightChecksTest.spec(),
                 node,
                 NodeFacts.parse(node.name(), survey.formatted(node.name(), node.address(), "11")),
-                ClockReading.WORKSTATION);
+                NodeClockOffset.WORKSTATION);
         return SshPreflight.CHECKS.stream()
                 .filter(row -> row.id().equals(check))
                 .findFirst()

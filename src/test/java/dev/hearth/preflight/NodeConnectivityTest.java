@@ -59,7 +59,7 @@ class NodeConnectivityTest {
         assertEquals(
                 probes,
                 NodeConnectivity.inboundProbes(nodes.getFirst(), nodes),
-                "three servers expect of each other what they need of each other");
+                "among three servers, the inbound probes match the outbound probes");
     }
 
     @Test
@@ -74,7 +74,7 @@ class NodeConnectivityTest {
                 .allMatch(probe -> probe.startsWith("tcp")));
         assertTrue(
                 NodeConnectivity.outboundProbes(nodes.get(1), nodes).contains("udp:8472:192.168.5.11"),
-                "its way to the others is tried");
+                "a node that runs k3s still probes the other nodes");
         List<SurveyedNode> stopped = PreflightChecksTest.surveyedNodes("old.config=home\nold.unit=k3s inactive");
         assertTrue(NodeConnectivity.outboundProbes(stopped.getFirst(), stopped).contains("udp:8472:192.168.5.12"));
     }
@@ -100,7 +100,7 @@ class NodeConnectivityTest {
     @Test
     void linkReportsLatencyLossMtuAndPorts() throws ProblemException {
         NodeConnectivity connectivity = connectivityWith("12 tcp 2379 ok", "12 tcp 2379 refused", "");
-        List<NodeLink> links = NodeLinks.collect(List.of(connectivity));
+        List<NodeLink> links = NodeLinkSummaries.collect(List.of(connectivity));
         assertEquals(List.of("node2", "node3"), links.stream().map(NodeLink::to).toList());
         assertEquals(
                 new NodeLink(
@@ -113,7 +113,7 @@ class NodeConnectivityTest {
                         List.of("6443/tcp", "8472/udp"),
                         List.of("2379/tcp")),
                 links.getFirst());
-        assertEquals(Optional.empty(), links.getLast().rttMillis(), "no ping came back");
+        assertEquals(Optional.empty(), links.getLast().rttMillis(), "no ping reply was received");
     }
 
     @ParameterizedTest
@@ -136,14 +136,14 @@ class NodeConnectivityTest {
                 "old.config=home\nold.data=server\nnet.address=eth0 192.168.5.200/32 static");
         String vip = nodes.getFirst().spec().addresses().vip().toString();
         assertTrue(NodeConnectivity.isJoining(nodes.getFirst(), nodes));
-        assertFalse(NodeConnectivity.isJoining(nodes.get(1), nodes), "it is in the cluster");
+        assertFalse(NodeConnectivity.isJoining(nodes.get(1), nodes), "the node is already a cluster member");
         assertFalse(
                 NodeConnectivity.isJoining(nodes.getFirst(), PreflightChecksTest.surveyedNodes("")),
                 "there is no cluster yet");
         assertFalse(
                 NodeConnectivity.isJoining(
                         nodes.getFirst(), PreflightChecksTest.surveyedNodes("old.config=home\nold.data=server")),
-                "it began, and was cut short before it had the address");
+                "the build was interrupted before any server held the VIP");
         assertEquals(
                 "tcp:6443:" + vip,
                 NodeConnectivity.outboundProbes(nodes.getFirst(), nodes).getLast());
@@ -158,12 +158,13 @@ class NodeConnectivityTest {
                             ? CheckResult.ok(vip)
                             : CheckResult.blocking(ProblemCode.ADD_VIP_UNREACHED, vip + " (timeout)", vip),
                     connectivity.checkVipReachable());
-            assertEquals(Status.OK, connectivity.checkPorts().status(), "it is no node's port");
+            assertEquals(
+                    Status.OK, connectivity.checkPorts().status(), "the VIP probe is not part of the node port check");
         }
     }
 
     @Test
-    void probesApiAtServerAddressOnceForBothChecks() throws ProblemException {
+    void usesOneApiProbeForJoinAndPortChecksWhenClusterHasNoVip() throws ProblemException {
         List<SurveyedNode> nodes = PreflightChecksTest.nodesJoiningWithoutVip();
         SurveyedNode joining = nodes.getLast();
         assertTrue(NodeConnectivity.isJoining(joining, nodes));
@@ -208,7 +209,7 @@ class NodeConnectivityTest {
                 List.of("node1/net.mesh.ports", "node1/net.mtu.path", "node1/net.mesh"),
                 unresolvedFindings(report, "node3"));
         assertEquals(List.of("node1/net.mesh"), unresolvedFindings(report, "node2"));
-        assertEquals(List.of(), unresolvedFindings(report, "node"), "which is how other names begin");
+        assertEquals(List.of(), unresolvedFindings(report, "node"), "a prefix of a node name does not match");
     }
 
     private static List<String> unresolvedFindings(Report report, String newNode) {

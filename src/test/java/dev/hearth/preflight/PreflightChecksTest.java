@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests each check against the survey of a healthy node with one value changed. */
+/** Tests each check against the facts of a healthy node with one value changed. */
 class PreflightChecksTest {
     static final String HEALTHY = """
             survey=1
@@ -217,7 +217,7 @@ class PreflightChecksTest {
                 "192.168.5.201|52:54:00:00:00:12|5a:91:d5:38:7f:3d|SHOULD_FIX",
                 "192.168.5.99|52:54:00:00:00:12|52:54:00:00:00:13|SHOULD_FIX",
             })
-    void allowsFloatingAddressesToMoveBetweenNodes(String address, String mac, String other, Status status)
+    void allowsVipAndPoolAddressesToMoveBetweenNodes(String address, String mac, String other, Status status)
             throws ProblemException {
         Finding found = find(
                 findings(
@@ -237,7 +237,8 @@ class PreflightChecksTest {
                 "old.config=home|5a:91:d5:38:7f:3d|SHOULD_FIX",
                 "os.swap=0|52:54:00:00:00:12|SHOULD_FIX",
             })
-    void acceptsVipAcquiredByMemberDuringSurvey(String cluster, String mac, Status status) throws ProblemException {
+    void acceptsVipAcquiredByClusterMemberWhileFactsAreCollected(String cluster, String mac, Status status)
+            throws ProblemException {
         Finding found = find(
                 findings("os.swap=0", cluster + "\nnet.neighbour=192.168.5.200 " + mac, Duration.ZERO),
                 "ip.vip.free",
@@ -274,8 +275,8 @@ class PreflightChecksTest {
     }
 
     /**
-     * A refused connection means that the path is open but there is no API server yet. A node's own firewall is a
-     * separate finding and is opened before the build.
+     * A refused connection means that the network path is open but there is no API server yet. A node's own firewall is
+     * a separate finding and is opened before the build.
      */
     @ParameterizedTest
     @CsvSource(
@@ -320,7 +321,7 @@ class PreflightChecksTest {
         "res.media=sda usb 0,res.media,OK",
         "res.disk=104857600 125829120 zfs /var/lib;res.zfs=2.2.2-0ubuntu9,res.fs,OK",
     })
-    void acceptsValidVariations(String survey, String check, Status status) throws ProblemException {
+    void acceptsValidVariationsOfNodeFacts(String survey, String check, Status status) throws ProblemException {
         String original = Map.of(
                         "net.resolv",
                         "net.nameserver=192.168.5.1",
@@ -344,7 +345,7 @@ class PreflightChecksTest {
                 .map(node -> find(
                         SshPreflight.CHECKS.stream()
                                 .map(check -> new SurveyedNode(
-                                                spec, node.node(), node.facts(), ClockReading.WORKSTATION)
+                                                spec, node.node(), node.facts(), NodeClockOffset.WORKSTATION)
                                         .evaluate(check))
                                 .toList(),
                         "net.static",
@@ -360,7 +361,7 @@ class PreflightChecksTest {
     }
 
     @Test
-    void reportsOnlyReadOnlyFileSystemWhenTempFileFails() throws Exception {
+    void reportsReadOnlyFileSystemAndNothingElseWhenTempFileCannotBeCreated() throws Exception {
         StepFixture fixture = StepFixture.withEmptyNodes();
         fixture.hosts.stub("survey", "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n");
 
@@ -400,7 +401,7 @@ class PreflightChecksTest {
                 .replace("os.machine=x86_64", "os.machine=armv7l")
                 .replace("time.synced=yes", "time.synced=no");
         SurveyedNode surveyed =
-                new SurveyedNode(spec(), node, NodeFacts.parse(node.name(), survey), ClockReading.WORKSTATION);
+                new SurveyedNode(spec(), node, NodeFacts.parse(node.name(), survey), NodeClockOffset.WORKSTATION);
         List<Finding> found = new ArrayList<>(new CrossNodeChecks(List.of(surveyed)).run());
         SshPreflight.CHECKS.forEach(check -> found.add(surveyed.evaluate(check)));
         assertEquals(Status.INFO, find(found, "os.virt", "node1").status());
@@ -426,7 +427,7 @@ class PreflightChecksTest {
                     NodeFacts.parse(
                             node.name(),
                             HEALTHY.formatted(node.name(), node.address(), "11").replace("os.swap=0", cluster)),
-                    ClockReading.WORKSTATION));
+                    NodeClockOffset.WORKSTATION));
         }
         List<Finding> found = new CrossNodeChecks(surveyedNodes).run();
         assertEquals(
@@ -481,7 +482,7 @@ class PreflightChecksTest {
         List<SurveyedNode> surveyedNodes = surveyedNodes("");
         return IntStream.range(0, 3)
                 .mapToObj(i -> new SurveyedNode(
-                        spec, spec.nodes().get(i), surveyedNodes.get(i).facts(), ClockReading.WORKSTATION))
+                        spec, spec.nodes().get(i), surveyedNodes.get(i).facts(), NodeClockOffset.WORKSTATION))
                 .toList();
     }
 
@@ -507,7 +508,7 @@ class PreflightChecksTest {
                     spec,
                     node,
                     NodeFacts.parse(node.name(), first ? survey.replace(original, replacement) : survey),
-                    first ? new ClockReading(clockOffset, Duration.ZERO) : ClockReading.WORKSTATION));
+                    first ? new NodeClockOffset(clockOffset, Duration.ZERO) : NodeClockOffset.WORKSTATION));
         }
         List<Finding> findings = new ArrayList<>(new CrossNodeChecks(surveyedNodes).run());
         for (SurveyedNode surveyed : surveyedNodes) {
@@ -528,7 +529,7 @@ class PreflightChecksTest {
                     spec,
                     node,
                     NodeFacts.parse(node.name(), extra ? survey.replace("os.swap=0", extraLine) : survey),
-                    ClockReading.WORKSTATION));
+                    NodeClockOffset.WORKSTATION));
         }
         return surveyedNodes;
     }

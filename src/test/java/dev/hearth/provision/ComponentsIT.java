@@ -135,7 +135,9 @@ class ComponentsIT {
                 < plan.ordinal(WhoamiComponent.INSTALL).orElseThrow());
         assertTrue(plan.ordinal(WhoamiComponent.INSTALL).orElseThrow()
                 < plan.ordinal(PlatformStepIds.ARGO_CD).orElseThrow());
-        assertTrue(componentsReachedByHardEdges(plan, ComponentId.ARGO_CD).contains("whoami"), "Git waits for it");
+        assertTrue(
+                componentsReachedByHardEdges(plan, ComponentId.ARGO_CD).contains("whoami"),
+                "the Argo CD steps depend on the added component");
 
         apply(plan);
 
@@ -222,7 +224,7 @@ class ComponentsIT {
 
     private Plan plan(Components components, Releases releases) {
         return BootstrapPlanFactory.plan(
-                components, spec, releases, ports(), SimulatorFixtures.externalServices(homelab, folder));
+                components, spec, releases, ports(), SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
     }
 
     private void apply(Plan plan) throws Exception {

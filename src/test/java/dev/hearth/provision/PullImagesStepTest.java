@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,7 +13,7 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.CommandResult;
-import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.simulator.fixture.ClusterSpecs;
@@ -50,7 +50,11 @@ class PullImagesStepTest {
         ClusterSpec spec = ClusterSpecs.servers(1);
         StepPorts ports = cluster.ports();
         step = new PullImagesStep(
-                spec, spec.firstServer(), StepIds.READY, List.of(new ImageSource(download, "metallb-system")), ports);
+                spec,
+                spec.firstServer(),
+                StepIds.READY,
+                List.of(new ImagePrePullSource(download, "metallb-system")),
+                ports);
     }
 
     @Test

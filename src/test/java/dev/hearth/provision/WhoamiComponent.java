@@ -13,10 +13,10 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
@@ -80,7 +80,7 @@ final class WhoamiComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(INSTALL);
+        return InstallOrderEdges.after(INSTALL);
     }
 
     @Override

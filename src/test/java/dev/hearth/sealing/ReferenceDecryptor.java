@@ -48,7 +48,7 @@ final class ReferenceDecryptor {
         byte[] hash =
                 MessageDigest.getInstance("SHA-256").digest(label.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         if (block[0] != 0 || !Arrays.equals(hash, Arrays.copyOf(data, HASH_BYTES))) {
-            throw new GeneralSecurityException("another key or label");
+            throw new GeneralSecurityException("The value was sealed for another key or label");
         }
         int index = HASH_BYTES;
         while (data[index] == 0) {

@@ -75,7 +75,7 @@ class SealingTest {
                         "")
                 .get(scope);
         assertArrayEquals(VALUE.reveal(), ReferenceDecryptor.decrypt(privateKey(key), sealed, label));
-        assertTrue(sealed.startsWith("Ag"), "512 bytes of RSA come first");
+        assertTrue(sealed.startsWith("Ag"), "the value starts with the length of the RSA part, 512 bytes");
         assertNotEquals(sealed, key.certificate().seal(VALUE, scope, "ns", "name"));
     }
 

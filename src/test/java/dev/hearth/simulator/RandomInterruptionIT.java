@@ -153,7 +153,10 @@ class RandomInterruptionIT {
                     homelab.kubeconfigs(),
                     workFolder.resolve("kubeconfig"));
             Plan plan = BootstrapPlanFactory.plan(
-                    spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.externalServices(homelab, workFolder));
+                    spec(),
+                    SimulatorFixtures.RELEASES,
+                    ports,
+                    SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, workFolder));
             return new Engine(homelab.clock(), RunLimits.defaults())
                     .start(
                             plan,

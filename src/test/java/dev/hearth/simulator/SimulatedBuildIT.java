@@ -80,7 +80,7 @@ class SimulatedBuildIT {
     }
 
     @Test
-    void preflightPassesUntilVipIsTaken() throws Exception {
+    void preflightPassesUntilAnotherDeviceUsesVip() throws Exception {
         Preflight.Report report = new SshPreflight(homelab.hosts(), homelab.network(), homelab.clock()::now)
                 .inspect(spec(controlPlane()));
         assertEquals(List.of(), report.unresolved(PreflightDecisions.NONE));
@@ -133,10 +133,10 @@ class SimulatedBuildIT {
             String config = read("node4", "/etc/rancher/k3s/config.yaml").stdout();
             assertFalse(
                     config.contains(token) || config.contains("::server:"),
-                    "an agent that was broken into must not join as a server");
+                    "a compromised agent must not be able to join as a server");
             assertTrue(
                     config.contains(token.substring(0, token.indexOf("::")) + "::node:"),
-                    "and it knows the cluster's CA");
+                    "the agent token pins the cluster's CA");
             assertEquals(
                     1,
                     api.daemonSetRollout("kube-system", "kube-vip-ds")
@@ -155,8 +155,8 @@ class SimulatedBuildIT {
     }
 
     /**
-     * Neither the preflight checks nor the build report the accepted conflict. It shows when the other device responds
-     * instead of the API server.
+     * Neither the preflight checks nor the build report an IP conflict that the user accepted. The conflict becomes
+     * visible only when the other device responds at the VIP instead of the API server.
      */
     @Test
     void acceptedVipConflictFailsOnlyWhenVipIsUsed() throws Exception {
@@ -242,7 +242,7 @@ class SimulatedBuildIT {
                             && "Unknown".equals(node.conditions().get("Ready"))));
 
             homelab.setPower("node2", false);
-            assertTrue(!isApiReachable("192.168.5.13"), "one of three is no majority");
+            assertTrue(!isApiReachable("192.168.5.13"), "one of three servers has no quorum");
             homelab.setPower("node1", true);
             homelab.setPower("node2", true);
             awaitCondition(() -> isApiReachable("192.168.5.200")
@@ -261,7 +261,8 @@ class SimulatedBuildIT {
         homelab.setPower("node1", false);
         awaitCondition(() -> isApiReachable("192.168.5.200"));
         assertEquals(RunEvent.Outcome.FAILED, apply(withSpare()));
-        assertEquals(List.of(ProblemCode.SSH_UNREACHABLE), failureCodes(), "only what concerns node1 itself");
+        assertEquals(
+                List.of(ProblemCode.SSH_UNREACHABLE), failureCodes(), "the only failure is that node1 is unreachable");
         assertEquals(
                 Set.of(
                         "node1/facts",
@@ -410,7 +411,10 @@ class SimulatedBuildIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(draft), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.externalServices(homelab, folder));
+                spec(draft),
+                SimulatorFixtures.RELEASES,
+                ports,
+                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
         RunHandle run = new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, mode, new InMemoryJournal(), entry -> events.add(event(entry)), line -> {});
         return run.await();

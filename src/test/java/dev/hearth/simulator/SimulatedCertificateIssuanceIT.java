@@ -74,7 +74,7 @@ class SimulatedCertificateIssuanceIT {
     }
 
     @Test
-    void switchesFromPrivateCaToAcmeThroughStaging() throws Exception {
+    void switchesFromPrivateCaToAcmeAfterTestingWithStagingServer() throws Exception {
         assertEquals(RunEvent.Outcome.READY, apply(withPrivateCa()), this::describeFailures);
         assertEquals(PrivateCaManifests.ISSUER.name(), issuer());
         assertEquals(RunEvent.Outcome.READY, apply(withPrivateCa()), this::describeFailures);
@@ -97,7 +97,7 @@ class SimulatedCertificateIssuanceIT {
                 () -> pollResults("cluster/certificate").toString());
 
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
-        assertEquals(List.of(), appliedSteps(), "sealing is random, and still nothing changes");
+        assertEquals(List.of(), appliedSteps(), "a second run changes nothing, although sealing is randomized");
 
         assertEquals(RunEvent.Outcome.READY, apply(withCloudflare()), this::describeFailures);
         assertTrue(
@@ -110,10 +110,10 @@ class SimulatedCertificateIssuanceIT {
                 () -> appliedSteps().toString());
         assertTrue(
                 pollResults("cluster/staging-certificate").stream().anyMatch(answer -> answer.contains("Challenge")),
-                "another way is proved anew");
+                "a changed solver configuration is verified again");
         assertTrue(
                 pollResults("cluster/certificate").stream().noneMatch(answer -> answer.contains("Challenge")),
-                "what is valid is kept");
+                "the valid certificate is not reissued");
     }
 
     @Test
@@ -137,9 +137,9 @@ class SimulatedCertificateIssuanceIT {
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepDone done
                                 && done.step().value().equals("cluster/argo-cd-page")),
-                "a page is there without it");
+                "the Argo CD UI is published even without the certificate");
 
-        assertEquals(RunEvent.Outcome.FAILED, apply(withRoute53()), "asked again, refused again");
+        assertEquals(RunEvent.Outcome.FAILED, apply(withRoute53()), "a retry hits the rate limit again");
         homelab.setFault(SimulatedFault.ACME_RATE_LIMIT, false);
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         assertEquals(List.of("cluster/certificate"), appliedSteps().subList(0, 1));
@@ -299,7 +299,7 @@ class SimulatedCertificateIssuanceIT {
                         .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
                         .toList(),
                 pruneEvent.changes(),
-                "listed ahead");
+                "the removals are listed before they are made");
         for (ObjectRef deleted : AcmeIssuerManifests.OBJECTS) {
             assertTrue(objects().get(deleted).isEmpty(), deleted.toString());
         }
@@ -324,7 +324,9 @@ class SimulatedCertificateIssuanceIT {
                         Map.of("kind", "ClusterIssuer", "name", PrivateCaManifests.ISSUER.name())))));
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         assertTrue(objects().get(userCertificate).isPresent());
-        assertTrue(objects().get(PrivateCaManifests.ISSUER).isPresent(), "somebody asks for it");
+        assertTrue(
+                objects().get(PrivateCaManifests.ISSUER).isPresent(),
+                "the issuer is kept because the user's certificate refers to it");
         assertTrue(objects().get(PrivateCaManifests.SELF_SIGNED_ISSUER).isEmpty());
     }
 
@@ -334,7 +336,7 @@ class SimulatedCertificateIssuanceIT {
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         homelab.clock().sleep(Duration.ofDays(61));
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
-        assertEquals(List.of(), appliedSteps(), "cert-manager has renewed it by itself");
+        assertEquals(List.of(), appliedSteps(), "cert-manager has renewed the certificate automatically");
 
         homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, true);
         homelab.clock().sleep(Duration.ofDays(61));
@@ -368,7 +370,7 @@ class SimulatedCertificateIssuanceIT {
         assertEquals(
                 List.of(ProblemCode.DNS_CREDENTIAL_FORBIDDEN),
                 problems().stream().map(Problem::code).toList());
-        assertTrue(objects().get(TraefikManifests.CERTIFICATE).isPresent(), "what is valid is served on");
+        assertTrue(objects().get(TraefikManifests.CERTIFICATE).isPresent(), "the valid certificate is still served");
         homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, false);
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
@@ -381,7 +383,7 @@ class SimulatedCertificateIssuanceIT {
                 spec(withRestoredKit()),
                 SimulatorFixtures.RELEASES,
                 ports(),
-                SimulatorFixtures.externalServices(homelab, clusterFolder));
+                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, clusterFolder));
         assertTrue(plan.info(plan.ordinal(PlatformStepIds.STAGING_CERTIFICATE).orElseThrow())
                 .edges()
                 .contains(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account")));
@@ -432,7 +434,7 @@ class SimulatedCertificateIssuanceIT {
                 spec(draft),
                 SimulatorFixtures.RELEASES,
                 ports(),
-                SimulatorFixtures.externalServices(homelab, clusterFolder));
+                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, clusterFolder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, mode, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
                 .await();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator;
 
-import dev.hearth.contract.ClusterApisContract;
+import dev.hearth.contract.KubernetesApiFactoryContract;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.KubernetesApiFactory;
@@ -11,7 +11,7 @@ import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.util.List;
 
-class SimulatedClusterApisContractTest extends ClusterApisContract {
+class SimulatedClusterApisContractTest extends KubernetesApiFactoryContract {
     private final SimulatedWorld world =
             new SimulatedWorld(new AcceleratedClock(100), List.of(new SimulatedNode("node1", Ipv4.of("192.168.5.11"))));
 

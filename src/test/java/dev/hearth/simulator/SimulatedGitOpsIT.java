@@ -92,7 +92,7 @@ class SimulatedGitOpsIT {
                 assertFalse(
                         manifest.ref().kind().equals("Secret")
                                 && manifest.yaml().contains("data:"),
-                        "in the clear: " + file.getKey());
+                        "plaintext Secret in Git: " + file.getKey());
                 assertFalse(manifest.ref().name().contains("kube-vip"), file.getKey());
             }
         }
@@ -127,7 +127,7 @@ class SimulatedGitOpsIT {
         assertFalse(written.contains("5000"), written);
         assertFalse(
                 files().keySet().stream().anyMatch(path -> path.contains("endpointslice")),
-                "Argo CD would not bring it");
+                "Argo CD does not sync EndpointSlices");
         assertTrue(objects()
                 .list("discovery.k8s.io/v1", "EndpointSlice", "", "")
                 .toString()
@@ -196,7 +196,9 @@ class SimulatedGitOpsIT {
         assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
         String issuer = "apps/cert-manager/clusterissuer-letsencrypt-production.yaml";
         String credential = "apps/cert-manager/sealedsecret-cert-manager-dns-credential.yaml";
-        assertTrue(files().keySet().containsAll(List.of(issuer, credential)), () -> "both are in Git");
+        assertTrue(
+                files().keySet().containsAll(List.of(issuer, credential)),
+                () -> "the issuer and the credential are in Git");
         try (GitRemote git = homelab.git()
                 .open(Objects.requireNonNull(spec("ssh").platform()).git(), folder)) {
             git.commit(
@@ -224,8 +226,8 @@ class SimulatedGitOpsIT {
                 changes::toString);
         assertTrue(
                 files().keySet().stream().noneMatch(path -> path.equals(issuer) || path.equals(credential)),
-                () -> "removed from Git");
-        assertFalse(files().get(".hearth").contains(issuer), "and from the record of what Hearth wrote");
+                () -> "the issuer and the credential are removed from Git");
+        assertFalse(files().get(".hearth").contains(issuer), "the issuer is removed from the index of Hearth's files");
         assertTrue(objects().get(AcmeIssuerManifests.PRODUCTION).isEmpty());
         assertTrue(objects()
                 .get(new ObjectRef("bitnami.com/v1alpha1", "SealedSecret", "cert-manager", "dns-credential"))
@@ -233,7 +235,7 @@ class SimulatedGitOpsIT {
         assertTrue(
                 files().get("apps/cert-manager/clusterissuer-letsencrypt-staging.yaml")
                         .endsWith("# mine\n"),
-                "what the owner changed is theirs");
+                "the file that the user changed is kept");
         assertTrue(objects().get(AcmeIssuerManifests.STAGING).isPresent());
 
         assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
@@ -265,7 +267,7 @@ class SimulatedGitOpsIT {
                         "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: argocd-tls-certs-cm\n  namespace: argocd\ndata:\n  git.work: PEM\n"),
                 "ann");
         assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
-        assertEquals(List.of(), appliedSteps(), "another key is no difference");
+        assertEquals(List.of(), appliedSteps(), "an additional ConfigMap entry is not drift");
         assertEquals(
                 Map.of("git.home", CA, "git.work", "PEM"),
                 objects().get(trustedCerts).orElseThrow().stringMap("data"));
@@ -325,7 +327,7 @@ class SimulatedGitOpsIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(git), releases, ports, SimulatorFixtures.externalServices(homelab, folder));
+                spec(git), releases, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, RunEvent.Mode.APPLY, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
                 .await();

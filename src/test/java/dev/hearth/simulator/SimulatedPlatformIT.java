@@ -159,7 +159,9 @@ class SimulatedPlatformIT {
                 () -> appliedSteps().toString());
     }
 
-    /** A user who resumes the next day entered the passphrase in an earlier session. */
+    /**
+     * The user entered the passphrase in an earlier session, so it is no longer available when the build is resumed.
+     */
     @Test
     void resumingBeforeFirstRecoveryKitRequiresPassphrase() throws Exception {
         homelab.setFault(SimulatedFault.NODE_DIES, true);
@@ -175,7 +177,10 @@ class SimulatedPlatformIT {
                         .platform()
                         .withRecovery(new ClusterDraft.Recovery("~/elsewhere.kit.age", "", "")));
         homelab.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
-        assertEquals(RunEvent.Outcome.READY, run(RunEvent.Mode.DRY_RUN), "another computer looks, and has no kit");
+        assertEquals(
+                RunEvent.Outcome.READY,
+                run(RunEvent.Mode.DRY_RUN),
+                "a dry run succeeds on another computer that has no recovery kit");
     }
 
     @Test
@@ -198,16 +203,19 @@ class SimulatedPlatformIT {
                         .code())
                 .distinct()
                 .toList();
-        assertEquals(List.of(ProblemCode.IMAGE_RATE_LIMITED), shown, "long before the step fails");
+        assertEquals(
+                List.of(ProblemCode.IMAGE_RATE_LIMITED),
+                shown,
+                "the rate limit is reported while the step is still waiting");
         homelab.setFault(SimulatedFault.REGISTRY_LIMIT, false);
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         homelab.setFault(SimulatedFault.REGISTRY_LIMIT, true);
-        assertEquals(RunEvent.Outcome.READY, apply(), "the image is on the nodes by now");
+        assertEquals(RunEvent.Outcome.READY, apply(), "the nodes have already pulled the image");
         assertEquals(List.of(), appliedSteps());
     }
 
     @Test
-    void pollResultMatchesPolledWorkload() throws Exception {
+    void pollStatusNamesSameWorkloadAsPollTarget() throws Exception {
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         String workload = "(Deployment|StatefulSet|DaemonSet) \\S+";
         List<RunEvent.StepVerifying> waits = events.stream()
@@ -253,7 +261,7 @@ class SimulatedPlatformIT {
                         network.apiName()));
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         List<LiveObject> pools = api().objects().list("metallb.io/v1beta1", "IPAddressPool", "", "");
-        assertEquals(2, pools.size(), "the trial is not kept");
+        assertEquals(2, pools.size(), "the pool that tests the webhook is not stored");
         assertEquals(
                 Map.of(
                         "traefik",
@@ -292,7 +300,7 @@ class SimulatedPlatformIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.externalServices(homelab, folder));
+                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(
                         plan,

@@ -100,7 +100,8 @@ class SimulatedRepairIT {
     }
 
     /**
-     * This is the documented way back to the default etcd timing of k3s. Accepting a finding later restarts no server.
+     * Editing the first server's config.yaml is the documented way to return to the default etcd timing of k3s.
+     * Accepting a slow-disk warning after the build restarts no server.
      */
     @Test
     void propagatesEtcdTimeoutsFromFirstServer() throws Exception {
@@ -196,7 +197,7 @@ class SimulatedRepairIT {
         assertTrue(reachableServerCounts.stream().allMatch(servers -> servers >= 2), reachableServerCounts::toString);
         assertFalse(
                 run("node1", NodeCommands.readFile(K3sPaths.CONFIG)).contains("cluster-init"),
-                "it would begin another cluster");
+                "cluster-init would create a second cluster");
         assertNoFurtherChanges();
     }
 
@@ -225,7 +226,7 @@ class SimulatedRepairIT {
 
         run("node2", NodeCommands.writeFile(DROP_IN, "0600", Secret.of("node-label: [\"rack=cellar\"]\n")));
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
-        assertEquals(List.of(), appliedSteps(), "a setting that Hearth has not is theirs");
+        assertEquals(List.of(), appliedSteps(), "a setting that Hearth does not manage is left alone");
         restart("node2");
         awaitCondition(() -> isApiReachable("node2"));
         homelab.clock().sleep(Duration.ofSeconds(20));
@@ -348,7 +349,7 @@ class SimulatedRepairIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         var plan = BootstrapPlanFactory.plan(
-                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.externalServices(homelab, folder));
+                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(
                         plan,

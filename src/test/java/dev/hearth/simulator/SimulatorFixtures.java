@@ -5,7 +5,7 @@ import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.preflight.DnsCredentialVerifier;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.support.VerificationCache;
@@ -39,9 +39,9 @@ public final class SimulatorFixtures {
 
     private SimulatorFixtures() {}
 
-    /** Returns the simulated services outside the nodes and the cluster. */
-    public static ExternalServices externalServices(SimulatedHomelab homelab, Path folder) {
-        return new ExternalServices(
+    /** Returns the simulated DNS credential test, Git host and recovery storage. */
+    public static DnsGitAndRecoveryPorts dnsGitAndRecoveryPorts(SimulatedHomelab homelab, Path folder) {
+        return new DnsGitAndRecoveryPorts(
                 new DnsCredentialVerifier(
                         homelab.dns(), homelab.nameServers(), homelab.clock()::now, homelab.clock()::sleep),
                 homelab.git(),

@@ -51,13 +51,13 @@ class AtomicFileTest {
         Path file = Files.writeString(folder.resolve("draft.yaml"), "old\n");
         assertEquals(137, runWriter("", "kill", 10, file));
         assertEquals("old\n", Files.readString(file));
-        assertEquals(2, entries().size(), "the old file and the half made one");
+        assertEquals(2, entries().size(), "the old file and the partly written temporary file exist");
         for (Path entry : entries()) {
             Files.setLastModifiedTime(entry, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
         }
         assertEquals(0, runWriter("", "finish", 10, file));
         assertEquals("new\n".repeat(10), Files.readString(file));
-        assertEquals(List.of(file), entries(), "what was left behind is gone");
+        assertEquals(List.of(file), entries(), "the stale temporary file is deleted");
     }
 
     @Test

@@ -36,8 +36,8 @@ interface DesktopCommands {
      */
     record Linux() implements DesktopCommands {
         /**
-         * Prefers taking both locks. GNOME's power daemon checks only its own session and ignores systemd's lock, while
-         * everything else that suspends checks systemd's.
+         * Prefers a command that takes both the GNOME and the systemd inhibitor lock. GNOME's power daemon checks only
+         * the GNOME lock, while every other program that suspends the system checks the systemd lock.
          */
         @Override
         public List<List<String>> inhibitSleepCommands(String reason, long pid) {

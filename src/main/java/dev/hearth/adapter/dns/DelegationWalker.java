@@ -59,7 +59,7 @@ final class DelegationWalker {
                 Message response = client.query(socketAddress(server), name, type, false);
                 boolean usable = response.getRcode() == Rcode.NOERROR || response.getRcode() == Rcode.NXDOMAIN;
                 // A response that is neither authoritative nor a referral comes from a router that intercepts port 53.
-                // Its negative answer must not count.
+                // A negative answer from such a router does not prove that the name is missing.
                 boolean authoritative = response.getHeader().getFlag(Flags.AA)
                         || !nameServerNames(response, name).isEmpty();
                 if (usable && authoritative) {

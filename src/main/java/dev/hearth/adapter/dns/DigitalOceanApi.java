@@ -80,7 +80,8 @@ final class DigitalOceanApi implements DnsApi {
                 name);
         List<TxtRecord> records = new ArrayList<>();
         response.body().path("domain_records").forEach(record -> {
-            // The name filter is a recent addition. Where it is not supported, the response contains all TXT records.
+            // Filter by name here too. The API's name filter is a recent addition, and where it is not supported, the
+            // response contains all TXT records.
             if (record.path("name").asText().equals(relativeName(zone, name))
                     && record.path("type").asText().equals("TXT")) {
                 records.add(new TxtRecord(

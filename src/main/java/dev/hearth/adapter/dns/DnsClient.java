@@ -80,11 +80,12 @@ final class DnsClient {
         try {
             return response.get(timeout.toMillis() * 2, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw (IOException) new SocketTimeoutException("no answer").initCause(e);
+            throw (IOException) new SocketTimeoutException("DNS query timed out").initCause(e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SocketTimeoutException || e.getCause() instanceof TimeoutException) {
-                throw (IOException) new SocketTimeoutException("no answer within " + timeout.toMillis() + " ms")
-                        .initCause(e.getCause());
+                throw (IOException)
+                        new SocketTimeoutException("DNS query timed out after " + timeout.toMillis() + " ms")
+                                .initCause(e.getCause());
             }
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } finally {
@@ -101,7 +102,7 @@ final class DnsClient {
         try {
             return Name.fromString(name, Name.root);
         } catch (TextParseException e) {
-            throw new IllegalArgumentException("not a name: " + name, e);
+            throw new IllegalArgumentException("invalid DNS name: " + name, e);
         }
     }
 

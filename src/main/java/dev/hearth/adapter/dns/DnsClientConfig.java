@@ -22,7 +22,7 @@ record DnsClientConfig(
 
     static DnsClientConfig forWorkstation() {
         return new DnsClientConfig(53, ROOT_SERVERS, "1.1.1.1", () -> {
-            // Refreshed each time, because a laptop moves between networks.
+            // Reload the resolver configuration each time, because a laptop moves between networks.
             ResolverConfig.refresh();
             return ResolverConfig.getCurrentConfig().servers();
         });

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
-/** A DNS provider with an HTTP API, and the factory for its problems. */
+/** Identifies a DNS provider that has an HTTP API, and creates the problems that report its failures. */
 record HttpDnsProvider(String title, String credentialsUrl) {
     static final HttpDnsProvider AWS =
             new HttpDnsProvider(DnsProvider.Route53.TITLE, DnsProvider.Route53.CREDENTIALS_URL);

@@ -79,7 +79,7 @@ final class RestClient implements AutoCloseable {
                     .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
                     .build());
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a map of texts and numbers is always JSON", e);
+            throw new IllegalArgumentException("cannot serialize the request body as JSON", e);
         }
     }
 

@@ -60,8 +60,8 @@ final class Rfc2136Api implements DnsApi {
         Message response = send(query, name);
         for (int section : new int[] {Section.ANSWER, Section.AUTHORITY}) {
             for (Record record : response.getSection(section)) {
-                // A non-authoritative response is about another server's zone. Users do not own the root or a top-level
-                // domain.
+                // Ignore the SOA record of a non-authoritative response, which describes another server's zone. Also
+                // ignore the root and top-level zones, which users do not own.
                 if (record instanceof SOARecord
                         && response.getHeader().getFlag(Flags.AA)
                         && record.getName().labels() > 2
@@ -222,7 +222,8 @@ final class Rfc2136Api implements DnsApi {
                 return bytes;
             }
         } catch (IllegalArgumentException e) {
-            // Reported below without the cause, because the decoder's message quotes a character of the secret.
+            // The invalid secret is reported below. The exception is dropped because its message quotes a character of
+            // the secret.
         }
         throw tsigProblem(ProblemCode.DNS_TSIG_SHAPE).asException();
     }

@@ -204,7 +204,7 @@ final class Route53Api implements DnsApi {
             try {
                 return call.apply(client);
             } catch (AbortedException e) {
-                throw new InterruptedException("interrupted while Route 53 was asked");
+                throw new InterruptedException("interrupted during a Route 53 request");
             } catch (SdkException e) {
                 throw errorMapper.toException(e, name);
             }

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.function.Function;
 
 /**
- * Connects the description of a token-only DNS provider to the client for its REST API.
+ * Pairs a DNS provider whose only setting is an API token with the client for its REST API.
  *
  * @param endpoint the base URL, without a trailing slash
  */

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 /** Downloads release files into a cache that several clusters and several Hearth processes can share. */
 public final class ArtifactCache implements ArtifactRepository {
     private final Path folder;
-    private final ContentStore contentStore;
+    private final ContentAddressedStore contentStore;
     private final FirstSeenChecksums firstSeenChecksums;
     private final HttpDownloader http;
     private final UrlReader reader;
-    private final DownloadSpeeds downloadSpeeds;
+    private final DownloadSpeedStore downloadSpeeds;
     private final DerivedArtifactCache derivedCache;
     private final Optional<Path> clusterReleasesFile;
 
@@ -38,8 +38,8 @@ public final class ArtifactCache implements ArtifactRepository {
      * Creates a cache for a stored cluster.
      *
      * @param folder the cache folder, created if missing
-     * @param clusterFolder the cluster's folder, which holds the first-seen checksums and the versions that it was
-     *     built with
+     * @param clusterFolder the cluster's folder, which holds the checksums recorded at first download and the versions
+     *     that the cluster was built with
      * @param verificationCache records which large files have been verified
      */
     public ArtifactCache(Path folder, Path clusterFolder, VerificationCache verificationCache, EngineClock clock) {
@@ -55,7 +55,7 @@ public final class ArtifactCache implements ArtifactRepository {
      * Creates a cache that does not record the cluster's versions.
      *
      * @param folder the cache folder, created if missing
-     * @param firstSeenChecksums the first-seen checksums of the cluster that the files are for
+     * @param firstSeenChecksums the checksums recorded at first download for the cluster that needs the files
      * @param verificationCache records which large files have been verified
      */
     public ArtifactCache(
@@ -81,11 +81,11 @@ public final class ArtifactCache implements ArtifactRepository {
             HttpDownloader http,
             Optional<Path> clusterReleasesFile) {
         this.folder = folder;
-        this.contentStore = new ContentStore(folder, verificationCache);
+        this.contentStore = new ContentAddressedStore(folder, verificationCache);
         this.firstSeenChecksums = firstSeenChecksums;
         this.http = http;
         this.reader = new UrlReader(http);
-        this.downloadSpeeds = new DownloadSpeeds(folder.resolve("speed"), System::nanoTime);
+        this.downloadSpeeds = new DownloadSpeedStore(folder.resolve("speed"), System::nanoTime);
         this.derivedCache = DerivedArtifactCache.in(folder);
         this.clusterReleasesFile = clusterReleasesFile;
     }
@@ -99,7 +99,8 @@ public final class ArtifactCache implements ArtifactRepository {
     public Releases newestReleases(DownloadSources sources, Releases current)
             throws ProblemException, InterruptedException {
         Releases available = new ReleasesLoader(http).read(sources);
-        // A Hearth that is older than the cluster must not downgrade anything.
+        // Keep the cluster's versions unless newer ones are available, so that an older Hearth release never downgrades
+        // a cluster.
         return current.findNewerIn(available).isEmpty() ? current : available;
     }
 
@@ -115,7 +116,7 @@ public final class ArtifactCache implements ArtifactRepository {
         try {
             return findInCache(download, knownChecksum(download));
         } catch (IOException e) {
-            throw DiskSpace.toProblem(folder, e);
+            throw DiskSpaceCheck.toProblem(folder, e);
         }
     }
 
@@ -134,7 +135,7 @@ public final class ArtifactCache implements ArtifactRepository {
             }
             return fetched;
         } catch (IOException e) {
-            throw DiskSpace.toProblem(folder, e);
+            throw DiskSpaceCheck.toProblem(folder, e);
         }
     }
 
@@ -152,7 +153,7 @@ public final class ArtifactCache implements ArtifactRepository {
             }
             return new DownloadInfo(sha256, reader.findSize(URI.create(download.url())), checksum.provenance(), false);
         } catch (IOException e) {
-            throw DiskSpace.toProblem(folder, e);
+            throw DiskSpaceCheck.toProblem(folder, e);
         }
     }
 
@@ -170,8 +171,8 @@ public final class ArtifactCache implements ArtifactRepository {
 
     @Override
     public Optional<Long> imageSize(ImageName image, Arch arch, List<String> endpoints) throws InterruptedException {
-        // Cached because Docker Hub counts these requests as pulls, and the nodes on the same network are about to
-        // pull.
+        // The size is cached because Docker Hub counts manifest requests toward its pull rate limit, which the nodes on
+        // the same network are about to need.
         String key = "size of " + image + " " + arch;
         Optional<Long> cachedSize = derivedCache.find(key).map(Long::valueOf);
         Optional<Long> size =
@@ -215,7 +216,7 @@ public final class ArtifactCache implements ArtifactRepository {
                     contentStore
                             .findIndexEntry(download.url())
                             .filter(entry -> checksums.equals(entry.checksums()))
-                            .map(ContentStore.IndexEntry::sha256)
+                            .map(ContentAddressedStore.IndexEntry::sha256)
                             .orElse(null),
                     ChecksumSource.PUBLISHED);
         }
@@ -226,7 +227,7 @@ public final class ArtifactCache implements ArtifactRepository {
     private Optional<CachedFile> findInCache(ReleaseFile download, ExpectedChecksum checksum) throws IOException {
         Optional<String> sha256 = Optional.ofNullable(checksum.sha256());
         if (sha256.isEmpty() && checksum.provenance() == ChecksumSource.FIRST_SEEN) {
-            sha256 = contentStore.findIndexEntry(download.url()).map(ContentStore.IndexEntry::sha256);
+            sha256 = contentStore.findIndexEntry(download.url()).map(ContentAddressedStore.IndexEntry::sha256);
         }
         Optional<Path> file = sha256.isPresent() ? contentStore.findVerified(sha256.get()) : Optional.empty();
         return file.isPresent()
@@ -268,7 +269,8 @@ public final class ArtifactCache implements ArtifactRepository {
             throw DownloadErrors.notAFile(download.url(), HtmlDetector.MEDIA_TYPE);
         }
         Path file = contentStore.store(part, actual);
-        contentStore.writeIndexEntry(new ContentStore.IndexEntry(download.url(), actual, download.checksums()));
+        contentStore.writeIndexEntry(
+                new ContentAddressedStore.IndexEntry(download.url(), actual, download.checksums()));
         return toFetched(file, actual, checksum.provenance());
     }
 

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code lock.yaml} in a cluster's folder. A corrupt file is an error, because ignoring it would trust new
- * downloads unchecked.
+ * Stores the checksums recorded at first download in {@code lock.yaml} in a cluster's folder. A corrupt file is an
+ * error, because ignoring it would trust new downloads unchecked.
  */
 public final class ChecksumLockFile implements FirstSeenChecksums {
     private static final int SCHEMA = 1;
@@ -54,7 +54,7 @@ public final class ChecksumLockFile implements FirstSeenChecksums {
             AtomicFile.replace(
                     file, YAML.writeValueAsString(new Document(SCHEMA, files)).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw DiskSpace.toProblem(file, e);
+            throw DiskSpaceCheck.toProblem(file, e);
         }
     }
 

@@ -60,7 +60,7 @@ record DerivedArtifactCache(Path folder, Optional<String> buildId) {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            LOG.info("not read: {}", e.toString());
+            LOG.info("cannot read a derived artifact from the cache: {}", e.toString());
             return Optional.empty();
         }
     }
@@ -76,7 +76,7 @@ record DerivedArtifactCache(Path folder, Optional<String> buildId) {
                 Files.createDirectories(folder);
                 AtomicFile.replace(file(key), stored);
             } catch (IOException e) {
-                LOG.info("not kept: {}", e.toString());
+                LOG.info("cannot write a derived artifact to the cache: {}", e.toString());
             }
         }
     }

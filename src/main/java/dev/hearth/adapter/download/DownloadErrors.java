@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class DownloadErrors {
     private DownloadErrors() {}
 
-    /** An HTTP response without the file. The status code determines whether to retry. */
+    /**
+     * Signals an HTTP response that does not contain the requested file. The status code determines whether to retry.
+     */
     static final class HttpStatusException extends IOException {
         private static final long serialVersionUID = 1L;
         private final int status;

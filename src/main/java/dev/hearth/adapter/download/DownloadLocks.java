@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Serializes downloads of the same file across threads and Hearth processes. The second caller finds the file in the
- * cache.
+ * Serializes downloads of the same file across threads and Hearth processes, so that the second caller waits and then
+ * finds the file in the cache.
  */
 final class DownloadLocks {
     /** A file lock is held by the whole process, so threads need a separate lock. */

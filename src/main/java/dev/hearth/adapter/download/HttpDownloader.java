@@ -105,7 +105,7 @@ final class HttpDownloader {
             }
             return Optional.of(response.body());
         } catch (FileBodySubscriber.DiskWriteException e) {
-            throw new AssertionError("nothing is written here", e);
+            throw new AssertionError("unexpected disk write error during an in-memory download", e);
         }
     }
 
@@ -138,7 +138,7 @@ final class HttpDownloader {
                                     .timeout(CONNECT_TIMEOUT)
                                     .build(),
                             HttpResponse.BodyHandlers.discarding());
-            // An HTML page served in place of the file also has a Content-Length.
+            // Ignore the size of an HTML page served in place of the file, although it has a Content-Length too.
             return response.statusCode() == 200 && !HtmlDetector.hasHtmlContentType(response.headers())
                     ? response.headers().firstValueAsLong("Content-Length").stream()
                             .boxed()
@@ -183,7 +183,8 @@ final class HttpDownloader {
         }
         if ((status == 416 && existingBytes > 0) || handler.isRangeMismatch()) {
             part.discard();
-            throw new DownloadErrors.BrokenTransferException("range refused");
+            throw new DownloadErrors.BrokenTransferException(
+                    "the server rejected the range request or sent a different range");
         }
         if (status != 200 && status != 206) {
             throw new DownloadErrors.HttpStatusException(status, describeRedirect(response));
@@ -232,7 +233,7 @@ final class HttpDownloader {
                 } catch (TimeoutException e) {
                     if (activity.get() == before) {
                         throw new DownloadErrors.BrokenTransferException(
-                                "nothing came for " + idleTimeout.toSeconds() + " s");
+                                "no data received for " + idleTimeout.toSeconds() + " s");
                     }
                 }
             }

@@ -145,7 +145,7 @@ final class ImageSizeLookup {
         } catch (JsonProcessingException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new IllegalStateException("bytes in memory are always read", e);
+            throw new IllegalStateException("unexpected I/O error while parsing a response in memory", e);
         }
     }
 

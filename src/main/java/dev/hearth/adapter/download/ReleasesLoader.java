@@ -21,8 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the effective releases.yaml. In order of precedence, that is the mirror's, the one named in the plan, the one
- * saved with the cluster, or the built-in one.
+ * Loads the effective releases.yaml, which lists the versions and download URLs of k3s and the components. In order of
+ * precedence, that is the mirror's file, the file named in the plan, the file saved with the cluster, or the built-in
+ * file.
  */
 final class ReleasesLoader {
     private static final String FILE_NAME = "releases.yaml";
@@ -52,7 +53,7 @@ final class ReleasesLoader {
             URI mirrorFile = mirror.resolve(FILE_NAME);
             Optional<byte[]> yaml = readFromMirror(mirror, mirrorFile);
             if (yaml.isPresent()) {
-                return parse(mirrorFile.toString(), new UrlResolver(mirrorFile, null), yaml.get(), MIRROR);
+                return parse(mirrorFile.toString(), new ReleaseUrlResolver(mirrorFile, null), yaml.get(), MIRROR);
             }
         }
         Optional<String> path = Optional.ofNullable(sources.releases())
@@ -61,8 +62,8 @@ final class ReleasesLoader {
     }
 
     /**
-     * Saves the built-in file with the cluster if it is the one that was used. Any other file is already kept by the
-     * plan, the mirror or the cluster.
+     * Saves a copy of the built-in releases.yaml in the cluster's folder if that file was used. A file from any other
+     * source needs no copy, because it remains available from the plan, the mirror or the cluster's folder.
      */
     static void saveIfBuiltIn(Path clusterFile, DownloadSources sources, Releases used) throws ProblemException {
         if (sources.releases() == null
@@ -70,14 +71,14 @@ final class ReleasesLoader {
             try {
                 AtomicFile.replace(clusterFile, builtInBytes());
             } catch (IOException e) {
-                throw DiskSpace.toProblem(clusterFile, e);
+                throw DiskSpaceCheck.toProblem(clusterFile, e);
             }
         }
     }
 
     private static URI parseMirror(String text) throws ProblemException {
         try {
-            return UrlResolver.parseFolder(text);
+            return ReleaseUrlResolver.parseFolder(text);
         } catch (URISyntaxException e) {
             throw unreachable(SecretMasker.maskUrlCredentials(text), e.getReason(), e);
         } catch (InvalidPathException e) {
@@ -86,7 +87,7 @@ final class ReleasesLoader {
     }
 
     private Optional<byte[]> readFromMirror(URI mirror, URI mirrorFile) throws ProblemException, InterruptedException {
-        if (!UrlResolver.isHttp(mirror)) {
+        if (!ReleaseUrlResolver.isHttp(mirror)) {
             if (!Files.isDirectory(Path.of(mirror))) {
                 throw unreachable(Path.of(mirror).toString(), "no such folder", null);
             }
@@ -117,14 +118,15 @@ final class ReleasesLoader {
     private static Releases readFile(String text, @Nullable URI mirror) throws ProblemException {
         try {
             Path file = Path.of(text).toAbsolutePath().normalize();
-            return parse(file.toString(), new UrlResolver(file.toUri(), mirror), readBytes(file, RELEASES), RELEASES);
+            return parse(
+                    file.toString(), new ReleaseUrlResolver(file.toUri(), mirror), readBytes(file, RELEASES), RELEASES);
         } catch (InvalidPathException e) {
             throw withField(ReleasesParser.unreadable(text, e.getReason(), e), RELEASES);
         }
     }
 
     private static Releases readBuiltIn(@Nullable URI mirror) throws ProblemException {
-        return new ReleasesParser(FILE_NAME, new UrlResolver(BUILT_IN, mirror)).parse(builtInBytes());
+        return new ReleasesParser(FILE_NAME, new ReleaseUrlResolver(BUILT_IN, mirror)).parse(builtInBytes());
     }
 
     static byte[] builtInBytes() {
@@ -150,7 +152,7 @@ final class ReleasesLoader {
         }
     }
 
-    private static Releases parse(String source, UrlResolver urlResolver, byte[] yaml, FieldPath field)
+    private static Releases parse(String source, ReleaseUrlResolver urlResolver, byte[] yaml, FieldPath field)
             throws ProblemException {
         try {
             return new ReleasesParser(source, urlResolver).parse(yaml);

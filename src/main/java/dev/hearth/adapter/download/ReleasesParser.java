@@ -38,14 +38,14 @@ final class ReleasesParser {
             .readerFor(ReleasesYaml.class);
 
     private final String source;
-    private final UrlResolver urlResolver;
+    private final ReleaseUrlResolver urlResolver;
 
     /**
      * Creates a parser.
      *
      * @param source the file's path or URL, for error messages
      */
-    ReleasesParser(String source, UrlResolver urlResolver) {
+    ReleasesParser(String source, ReleaseUrlResolver urlResolver) {
         this.source = source;
         this.urlResolver = urlResolver;
     }

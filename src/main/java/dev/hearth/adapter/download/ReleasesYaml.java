@@ -68,7 +68,7 @@ record ReleasesYaml(
             if (sha256 != null) {
                 sha256 = sha256.toLowerCase(Locale.ROOT);
                 if (!sha256.matches("[0-9a-f]{64}")) {
-                    throw new IllegalArgumentException("sha256: not 64 hex digits");
+                    throw new IllegalArgumentException("sha256 must be 64 hex digits");
                 }
             }
         }

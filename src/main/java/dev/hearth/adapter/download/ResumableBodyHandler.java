@@ -108,7 +108,7 @@ final class ResumableBodyHandler implements BodyHandler<Void> {
     }
 
     private BodySubscriber<Void> save(long offset, long total) throws IOException {
-        DiskSpace.require(part.file(), total - offset);
+        DiskSpaceCheck.require(part.file(), total - offset);
         FileBodySubscriber created = new FileBodySubscriber(part.file(), offset, total, transfer, onActivity);
         subscriber = created;
         return created;

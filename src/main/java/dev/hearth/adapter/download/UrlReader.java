@@ -24,7 +24,7 @@ final class UrlReader {
 
     /** Reads a small file into memory. Returns empty if it does not exist. */
     Optional<byte[]> readSmallFile(URI uri) throws ProblemException, InterruptedException {
-        if (UrlResolver.isHttp(uri)) {
+        if (ReleaseUrlResolver.isHttp(uri)) {
             return http.readSmallFile(uri);
         }
         try {
@@ -38,7 +38,7 @@ final class UrlReader {
 
     /** Returns the file's size in bytes, or empty if it cannot be determined without downloading the file. */
     Optional<Long> findSize(URI uri) throws InterruptedException {
-        if (UrlResolver.isHttp(uri)) {
+        if (ReleaseUrlResolver.isHttp(uri)) {
             return http.findSize(uri);
         }
         try {
@@ -55,7 +55,7 @@ final class UrlReader {
      */
     boolean download(URI uri, PartialDownload part, TransferListener transfer)
             throws ProblemException, InterruptedException, IOException {
-        if (UrlResolver.isHttp(uri)) {
+        if (ReleaseUrlResolver.isHttp(uri)) {
             return http.download(uri, part, transfer);
         }
         copy(uri, part, transfer);
@@ -68,7 +68,7 @@ final class UrlReader {
         part.begin(Optional.empty());
         try (InputStream in = open(uri)) {
             long total = Files.size(Path.of(uri));
-            DiskSpace.require(part.file(), total);
+            DiskSpaceCheck.require(part.file(), total);
             FileBodySubscriber writer = new FileBodySubscriber(part.file(), 0, total, transfer, () -> {});
             byte[] buffer = new byte[BUFFER_SIZE];
             try {

@@ -18,8 +18,8 @@ import org.eclipse.jgit.internal.JGitText;
 /** Converts JGit exceptions and Git server messages to problems. */
 record GitErrorMapper(String url, Map<String, String> problemArgs, boolean writing) {
     /**
-     * Matches the messages that GitHub, GitLab, Gitea and gitolite send for a key without permission, such as "marked
-     * as read only" and "not allowed to push".
+     * Matches the messages that GitHub, GitLab, Gitea and gitolite send when the SSH key lacks permission, such as
+     * "marked as read only" and "not allowed to push".
      */
     private static final Pattern FORBIDDEN =
             Pattern.compile("(?i)read[- ]only|denied|not allowed|not permitted|forbidden|write access|\\b403\\b");

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes JGit ignore the user's and the system's Git configuration, and fsync what it writes.
  *
- * <p>An {@code insteadOf} rule or a signing key there would make the same plan behave differently, and reading the
- * system configuration starts a {@code git} process.
+ * <p>An {@code insteadOf} rule or a signing key in that configuration would make the same plan behave differently on
+ * each workstation, and reading the system configuration starts a {@code git} process.
  */
 final class IsolatedSystemReader extends SystemReader.Delegate {
     private IsolatedSystemReader(SystemReader reader) {
@@ -48,7 +48,7 @@ final class IsolatedSystemReader extends SystemReader.Delegate {
             // Without fsync, a power failure after a commit could leave empty files.
             setBoolean("core", null, "fsyncObjectFiles", true);
             setBoolean("core", null, "fsyncRefFiles", true);
-            // Argo CD does not follow redirects either, and would only report the error at the end of a run.
+            // Reject redirects now. Argo CD does not follow them, and its error would only appear at the end of a run.
             setBoolean("http", null, "followRedirects", false);
         }
 

@@ -59,7 +59,7 @@ final class LocalGitRemote implements GitRemote {
     public SortedMap<String, String> files(String branch) throws ProblemException {
         return withRepository(repository -> {
             ObjectId head = repository.resolve(Constants.R_HEADS + branch);
-            return head == null ? new TreeMap<>() : new CommitTrees(repository).files(head);
+            return head == null ? new TreeMap<>() : new GitCommitFiles(repository).files(head);
         });
     }
 
@@ -68,7 +68,7 @@ final class LocalGitRemote implements GitRemote {
             throws ProblemException {
         return withRepository(repository -> {
             @Nullable ObjectId head = repository.resolve(Constants.R_HEADS + branch);
-            Optional<ObjectId> newCommit = new CommitTrees(repository).commit(head, put, remove, message);
+            Optional<ObjectId> newCommit = new GitCommitFiles(repository).commit(head, put, remove, message);
             if (newCommit.isEmpty()) {
                 return Optional.ofNullable(head).orElseThrow().name();
             }

@@ -37,14 +37,17 @@ import org.slf4j.LoggerFactory;
 final class ServerGitRemote implements GitRemote {
     private static final Logger LOG = LoggerFactory.getLogger(ServerGitRemote.class);
     private static final int TIMEOUT_SECONDS = 30;
-    /** The codes that {@link GitErrorMapper} assigns to an exception that no server message explains. */
+    /**
+     * The codes that {@link GitErrorMapper} assigns when no server message explains an exception. Such a failure may be
+     * caused by a corrupt local clone.
+     */
     private static final Set<ProblemCode> POSSIBLE_CACHE_CORRUPTION =
             EnumSet.of(ProblemCode.GIT_UNREACHABLE, ProblemCode.GIT_FOLDER);
 
     private final String url;
     private final GitAuthentication authentication;
     private final Path cacheFolder;
-    /** Whether the server's refs are being listed. A failure at that point is not caused by the cache. */
+    /** Whether the server's refs are being listed. A failure at that point is not caused by the local clone. */
     private boolean listingRefs;
 
     ServerGitRemote(String url, GitAuthentication authentication, Path cacheFolder) {
@@ -71,11 +74,12 @@ final class ServerGitRemote implements GitRemote {
             if (head == null) {
                 return new BranchSnapshot(branchHeads(refs), new TreeMap<>());
             }
-            // If the cache has the commit, it has all of it, because JGit never accepts a truncated pack.
+            // A commit that is in the local clone has all of its objects there too, because JGit never accepts a
+            // truncated pack.
             if (!repository.getObjectDatabase().has(head)) {
                 fetch(transport, branch);
             }
-            return new BranchSnapshot(branchHeads(refs), new CommitTrees(repository).files(head));
+            return new BranchSnapshot(branchHeads(refs), new GitCommitFiles(repository).files(head));
         }));
     }
 
@@ -120,7 +124,7 @@ final class ServerGitRemote implements GitRemote {
                 .or(() -> Optional.ofNullable(refs.get(Constants.HEAD)))
                 .orElse(null);
         return withTransport(true, (repository, transport) -> {
-            Optional<ObjectId> newCommit = new CommitTrees(repository).commit(parent, put, remove, message);
+            Optional<ObjectId> newCommit = new GitCommitFiles(repository).commit(parent, put, remove, message);
             if (newCommit.isEmpty() && head != null) {
                 return head.name();
             }
@@ -230,7 +234,7 @@ final class ServerGitRemote implements GitRemote {
             if (listingRefs || !POSSIBLE_CACHE_CORRUPTION.contains(e.problem().code())) {
                 throw e;
             }
-            LOG.info("{} is made anew: {}", cacheFolder, e.toString());
+            LOG.info("recreating the local clone {} after an error: {}", cacheFolder, e.toString());
             deleteCache();
             return operation.run();
         }
@@ -256,7 +260,8 @@ final class ServerGitRemote implements GitRemote {
             return action.run(repository, transport);
         } catch (IOException | URISyntaxException | RuntimeException e) {
             if (Thread.interrupted()) {
-                throw (InterruptedException) new InterruptedException("stopped while talking to " + url).initCause(e);
+                throw (InterruptedException)
+                        new InterruptedException("interrupted during a Git operation on " + url).initCause(e);
             }
             throw new GitErrorMapper(url, authentication.problemArgs(), writing).translate(e);
         }
@@ -264,7 +269,7 @@ final class ServerGitRemote implements GitRemote {
 
     private Repository open() throws IOException, ProblemException {
         listingRefs = false;
-        // JGit writes the config file last.
+        // JGit writes the config file last, so a clone without one was only partly initialized.
         boolean initialized = existsAndIsNotEmpty(Constants.HEAD) && existsAndIsNotEmpty(Constants.CONFIG);
         if (!initialized) {
             deleteCache();

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class JavaKeyringBackend implements KeychainBackend {
     private static final String SERVICE = "Hearth";
-    /** Long enough for the user to look up a password. */
+    /** Long enough for the user to look up the password when the keychain prompts for it. */
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @FunctionalInterface

@@ -8,8 +8,8 @@ interface KeychainBackend {
     /**
      * Reads an entry.
      *
-     * @throws ProblemException KEYCHAIN_MISSING, or KEYCHAIN_SILENT, which includes a missing entry because keychains
-     *     do not report that separately
+     * @throws ProblemException KEYCHAIN_MISSING if there is no keychain, or KEYCHAIN_SILENT if it is locked, denies
+     *     access or has no such entry; keychains do not report a missing entry separately
      */
     String get(String account) throws ProblemException, InterruptedException;
 

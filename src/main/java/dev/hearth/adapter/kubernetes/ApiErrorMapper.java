@@ -39,8 +39,8 @@ record ApiErrorMapper(String server, Duration timeout) {
     private static final Pattern CONFLICT_OWNER = Pattern.compile("conflict with \"([^\"]+)\"");
 
     /**
-     * The message for a kind that the server is reading from etcd for the first time. The request had no effect and
-     * succeeds a few seconds later (KEP-4568).
+     * The API server's message while it is reading a kind from etcd for the first time. The request had no effect, and
+     * a retry succeeds a few seconds later (KEP-4568).
      */
     private static final String STORAGE_INITIALIZING = "storage is (re)initializing";
 
@@ -61,7 +61,7 @@ record ApiErrorMapper(String server, Duration timeout) {
         } catch (IOException e) {
             throw new ProblemException(unreachable(describe(e)), e);
         } catch (IllegalStateException e) {
-            // Another user of the shared client closed it, for example after the cluster was restored and has new
+            // Another caller closed the shared client, for example because the cluster was restored and has new
             // credentials.
             throw new ProblemException(unreachable(String.valueOf(e.getMessage())), e);
         }
@@ -138,7 +138,8 @@ record ApiErrorMapper(String server, Duration timeout) {
         Optional<Throwable> certificate =
                 causes(e).filter(CertificateException.class::isInstance).reduce((rootCause, last) -> last);
         if (certificate.isPresent()) {
-            // A slow clock eventually reaches the time at which the cluster's certificate was issued.
+            // A certificate that is not yet valid is worth a retry, because a workstation clock that is behind
+            // eventually reaches the time of issue.
             boolean notYetValid = certificate.get() instanceof CertificateNotYetValidException;
             boolean outsideValidity = notYetValid || certificate.get() instanceof CertificateExpiredException;
             return Problem.blocking(
@@ -179,7 +180,7 @@ record ApiErrorMapper(String server, Duration timeout) {
                         .distinct()
                         .sorted()
                         .collect(Collectors.joining(", "));
-        // Without an owner, the object was modified between our read and our write.
+        // If the message names no field manager, the object was modified between Hearth's read and its write.
         return Problem.blocking(ProblemCode.API_CONFLICT, Map.of("object", object, "owner", owners))
                 .withDetail(message)
                 .withRetry(owners.isEmpty() ? RetryHint.SOON : RetryHint.AFTER_FIX);

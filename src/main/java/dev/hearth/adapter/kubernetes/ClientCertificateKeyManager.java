@@ -48,7 +48,7 @@ final class ClientCertificateKeyManager extends X509ExtendedKeyManager {
                 .toArray(X509Certificate[]::new);
         Matcher pem = PEM.matcher(new String(key, StandardCharsets.US_ASCII));
         if (chain.length == 0 || !pem.find()) {
-            throw new InvalidKeyException("no certificate or no key");
+            throw new InvalidKeyException("the client certificate or its private key is missing");
         }
         PublicKey publicKey = chain[0].getPublicKey();
         byte[] content = Base64.getMimeDecoder().decode(pem.group(2));

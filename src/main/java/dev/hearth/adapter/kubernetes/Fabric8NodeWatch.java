@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fabric8NodeWatch implements NodeWatch {
     /**
-     * The interval plus the timeout is shorter than any kube-vip failover (its lease is at least 5 s), so no failover
-     * is missed.
+     * How often the server is checked. This interval plus the check's timeout is shorter than any kube-vip failover
+     * (its lease is at least 5 s), so no failover is missed.
      */
     private static final Duration LIVENESS_INTERVAL = Duration.ofSeconds(1);
 

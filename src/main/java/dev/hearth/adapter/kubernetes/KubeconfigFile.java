@@ -42,7 +42,7 @@ final class KubeconfigFile {
     /**
      * Parses a kubeconfig.
      *
-     * @throws ProblemException KUBECONFIG_UNREADABLE, which names the missing part but quotes nothing from the file
+     * @throws ProblemException KUBECONFIG_UNREADABLE, which names the missing entry but quotes nothing from the file
      */
     static KubeconfigFile read(Secret kubeconfig) throws ProblemException {
         JsonNode root = parse(kubeconfig);
@@ -83,8 +83,8 @@ final class KubeconfigFile {
     }
 
     /**
-     * Returns a kubeconfig with the given server and name. Everything else is dropped, because the original could make
-     * kubectl send local files to proxies of its choice.
+     * Returns a kubeconfig with the given server and name, and the original's CA, client certificate and key. Other
+     * settings are dropped, because they could make kubectl send local files to a proxy that the file's author chose.
      */
     Secret rewrite(String server, String name) throws ProblemException {
         ObjectNode root = YAML.createObjectNode().put("apiVersion", "v1").put("kind", "Config");

@@ -30,8 +30,8 @@ import java.util.stream.Collectors;
  * Detects unchanged objects with one metadata-only list request per kind and namespace (PartialObjectMetadata;
  * Kubernetes documentation, "API Concepts").
  *
- * <p>If an object's metadata, including its resourceVersion, is the same as at an earlier comparison, that comparison
- * is still valid.
+ * <p>If an object's metadata, including its resourceVersion, is the same as when the object was last compared with its
+ * manifest, the result of that comparison is still valid.
  */
 final class ResourceVersionCache {
     private static final String METADATA_MEDIA_TYPE =
@@ -108,7 +108,7 @@ final class ResourceVersionCache {
                 .newHttpRequestBuilder()
                 .uri(URLUtils.join(
                         client.getMasterUrl().toString(),
-                        Fabric8ClusterObjects.collectionPath(kind.apiVersion(), kind.name(), kind.namespace())))
+                        Fabric8KubernetesObjects.collectionPath(kind.apiVersion(), kind.name(), kind.namespace())))
                 .header("Accept", METADATA_MEDIA_TYPE)
                 .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS)
                 .build();

@@ -50,11 +50,12 @@ record ServerSideApply(
         GenericKubernetesResource live =
                 operationFor(manifest.ref()).withName(manifest.ref().name()).get();
         if (live == null) {
-            // An object of an unknown kind could not be applied either.
-            String kindPath = Fabric8ClusterObjects.collectionPath(
+            // Report the object as absent only if the server knows its kind. An object of an unknown kind could not be
+            // applied, so that is an error.
+            String kindPath = Fabric8KubernetesObjects.collectionPath(
                     manifest.ref().apiVersion(), manifest.ref().kind(), "");
             if (!knownKindPaths.contains(kindPath) && client.raw(kindPath + "?limit=1") == null) {
-                throw new KubernetesClientException("no kind at " + kindPath);
+                throw new KubernetesClientException("the API server has no resource type at " + kindPath);
             }
             knownKindPaths.add(kindPath);
             return ApplyState.ABSENT;
@@ -85,8 +86,8 @@ record ServerSideApply(
                 return ApplyState.SAME;
             }
         } catch (KubernetesClientException e) {
-            // If a webhook denies the manifest given the current state of the other objects, it differs from the live
-            // object.
+            // A webhook may deny the dry run because of the current state of other objects. The manifest then counts as
+            // different from the live object.
             if (!ApiErrorMapper.isWebhookDenial(e)) {
                 throw e;
             }
@@ -119,7 +120,7 @@ record ServerSideApply(
                     GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
             operationFor(ObjectRef ref) {
         var kind = CrdTimeouts.clientFor(ref, client)
-                .genericKubernetesResources(Fabric8ClusterObjects.definitionContext(ref));
+                .genericKubernetesResources(Fabric8KubernetesObjects.definitionContext(ref));
         return ref.namespace().isEmpty() ? kind : kind.inNamespace(ref.namespace());
     }
 

@@ -54,7 +54,7 @@ final class DhcpLeaseParser {
             Matcher field = LEASE_FIELD.matcher(line);
             boolean isField = field.matches();
             boolean isServerField = isField && Boolean.TRUE.equals(IS_SERVER_KEY.get(field.group(1)));
-            // A new address also ends the lease, because the Windows output has no separator.
+            // A new IP address also ends the current lease entry, because the Windows output has no separator lines.
             if (address.isPresent() && (LEASE_END.matcher(line).matches() || (isField && !isServerField))) {
                 leases.add(new DhcpLease(address.get(), server));
                 address = Optional.empty();

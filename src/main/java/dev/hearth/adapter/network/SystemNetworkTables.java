@@ -65,7 +65,7 @@ final class SystemNetworkTables {
                     found.addAll(DhcpLeaseParser.parse(Files.readString(file, StandardCharsets.ISO_8859_1)));
                 }
             } catch (IOException e) {
-                // This system uses another DHCP client.
+                // The folder cannot be read, usually because this system uses another DHCP client.
             }
         }
         for (List<String> command : commands) {

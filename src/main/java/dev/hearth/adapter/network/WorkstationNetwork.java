@@ -116,9 +116,9 @@ public final class WorkstationNetwork implements LocalNetwork {
     }
 
     /**
-     * Linux waits 5 s for other traffic and then sends three probes one second apart (delay_first_probe_time,
-     * ucast_solicit and retrans_time in arp(7)). It does not probe a neighbor that responded in the last 45 s
-     * (base_reachable_time), which counts as reachable.
+     * Returns how long the ARP entry of an unresponsive device takes to expire. Linux waits 5 s for other traffic and
+     * then sends three probes one second apart (delay_first_probe_time, ucast_solicit and retrans_time in arp(7)). It
+     * does not probe a neighbor that responded in the last 45 s (base_reachable_time), which counts as reachable.
      */
     @Override
     public Duration neighborExpiry() {

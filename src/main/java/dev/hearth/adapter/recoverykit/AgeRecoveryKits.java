@@ -87,7 +87,7 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
                     ZipOutputStream zip = new ZipOutputStream(Channels.newOutputStream(age))) {
                 for (Map.Entry<String, Secret> each : new TreeMap<>(files).entrySet()) {
                     ZipEntry entry = new ZipEntry(each.getKey());
-                    // The standard ZIP timestamp has no time zone.
+                    // Set the extended timestamp, because the standard ZIP timestamp has no time zone.
                     entry.setLastModifiedTime(FileTime.fromMillis(System.currentTimeMillis()));
                     zip.putNextEntry(entry);
                     zip.write(checkSize(entry, each.getValue().reveal()));

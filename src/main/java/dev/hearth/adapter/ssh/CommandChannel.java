@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Runs one command over one SSH channel. It blocks until the command ends or another thread calls {@link #abandon}.
  *
  * <p>The sudo password is sent once, and only when sudo prints Hearth's random prompt. The command's input is sent only
- * after the command has printed its start marker. Neither can therefore read the other's input, whatever sudo caches or
- * prompts for.
+ * after the command has printed its start marker (see {@link CommandMarkers}). The command therefore never reads the
+ * password, and sudo never reads the command's input, whether or not sudo prompts.
  */
 final class CommandChannel {
     private final SshSession session;
@@ -88,7 +88,7 @@ final class CommandChannel {
             stdin.write(commandLine);
             stdin.flush();
         } catch (IOException e) {
-            JschLogAdapter.LOG.debug("sudo went away", e);
+            JschLogAdapter.LOG.debug("cannot send the password: sudo closed its input", e);
         } finally {
             Arrays.fill(utf8, (byte) 0);
             Arrays.fill(commandLine, (byte) 0);
@@ -108,7 +108,7 @@ final class CommandChannel {
         try {
             stdin.close();
         } catch (IOException e) {
-            JschLogAdapter.LOG.debug("the command did not wait for the end of its input", e);
+            JschLogAdapter.LOG.debug("cannot close the command's input: the command has already exited", e);
         }
     }
 
@@ -130,7 +130,8 @@ final class CommandChannel {
         ChannelExec current = channel;
         boolean connected = session.isConnected();
         if (!connected && current != null) {
-            // JSch waits on the channel for a reply that cannot arrive, and checks the session only when woken.
+            // Wake JSch's thread. It waits on the channel's monitor for a reply that cannot arrive, and checks the
+            // session only when woken.
             synchronized (current) {
                 current.notifyAll();
             }

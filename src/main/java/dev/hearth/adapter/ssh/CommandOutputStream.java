@@ -69,7 +69,8 @@ final class CommandOutputStream extends OutputStream {
                 capture(rest, 0, rest.length);
                 signals.accept(Signal.STARTED);
             } else {
-                // A marker may be split across writes, so keep enough to hold its beginning.
+                // A marker may be split across writes, so hold back enough trailing characters to contain the beginning
+                // of one.
                 int safeLength =
                         Math.max(0, pending.length() - markers.started().length());
                 consume(safeLength, 0);

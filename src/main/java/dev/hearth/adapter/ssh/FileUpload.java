@@ -123,8 +123,9 @@ final class FileUpload {
     }
 
     /**
-     * Rehashes the local file. The download cache trusts a large file by its size and modification time, so a corrupt
-     * file is touched to make the cache verify it and download it again.
+     * Rehashes the local file and returns whether it matches. If it is corrupt, its modification time is updated. The
+     * download cache trusts a large file by its size and modification time, so this makes the cache verify the file and
+     * download it again.
      */
     private static boolean isSourceIntact(Path source, String sha256) throws ProblemException {
         MessageDigest digest = Sha256.newDigest();

@@ -69,7 +69,7 @@ final class JschRemoteHost implements RemoteHost {
                     : toResult(execute(command, input, null, () -> {}), command, true, false);
         }
         JschLogAdapter.LOG.debug(
-                "{}: {} ended with {} after {} ms",
+                "{}: {} exited with code {} after {} ms",
                 access().destination(),
                 command,
                 result.exitCode(),
@@ -79,8 +79,8 @@ final class JschRemoteHost implements RemoteHost {
 
     private CommandResult runWithSudoPassword(RemoteCommand command, StdinSource input, Secret password)
             throws ProblemException, InterruptedException {
-        SudoPasswordGuard sudoGuard = connection.sudoGuard();
-        try (SudoPasswordGuard.Attempt attempt = sudoGuard.beginAttempt(password)) {
+        SudoLockoutGuard sudoGuard = connection.sudoGuard();
+        try (SudoLockoutGuard.Attempt attempt = sudoGuard.beginAttempt(password)) {
             if (sudoGuard.wasRejected(password)) {
                 throw Problem.blocking(
                                 ProblemCode.SUDO_PASSWORD_WRONG,
@@ -114,7 +114,7 @@ final class JschRemoteHost implements RemoteHost {
                 throw e.toProblemException(access());
             }
             session.disconnect();
-            JschLogAdapter.LOG.debug("{}: the session is down, a new one is made", access().destination());
+            JschLogAdapter.LOG.debug("{}: the SSH session is down, reconnecting", access().destination());
             try {
                 return execute(connection.session(), command, input, password, onStart);
             } catch (CommandNotStartedException retryFailure) {
@@ -186,7 +186,7 @@ final class JschRemoteHost implements RemoteHost {
 
     private void checkLiveness(CommandChannel channel, SshSession session) {
         if (session.transport().isWriteStalled(settings.writeTimeout())) {
-            JschLogAdapter.LOG.debug("{} takes nothing any more: cut", access().destination());
+            JschLogAdapter.LOG.debug("{}: a write has stalled, aborting the connection", access().destination());
             session.disconnect();
         }
         channel.checkForClose();

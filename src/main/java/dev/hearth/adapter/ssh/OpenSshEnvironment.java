@@ -126,7 +126,7 @@ public final class OpenSshEnvironment implements LocalSshSettings {
                             default -> throw new IllegalArgumentException("%" + token);
                         });
             } catch (IOException | UnsupportedOperationException e) {
-                JschLogAdapter.LOG.debug("not known of this computer: %{}", token, e);
+                JschLogAdapter.LOG.debug("cannot expand the SSH configuration token %{}", token, e);
                 return Optional.empty();
             }
         }

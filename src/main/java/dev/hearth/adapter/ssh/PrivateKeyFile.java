@@ -184,8 +184,8 @@ final class PrivateKeyFile {
     /**
      * Creates the error for an unusable key file.
      *
-     * @param code as described in {@link dev.hearth.port.RemoteHosts#isPassphraseProtected}, or empty for any other
-     *     read error
+     * @param code the reason why the file is unusable, as described in
+     *     {@link dev.hearth.port.RemoteHosts#isPassphraseProtected}, or empty for any other read error
      */
     static ProblemException unreadable(String path, String code, @org.jspecify.annotations.Nullable Exception cause) {
         Map<String, String> args = new TreeMap<>(Map.of("path", path));

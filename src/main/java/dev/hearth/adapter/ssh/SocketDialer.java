@@ -17,7 +17,7 @@ interface SocketDialer {
     static SocketDialer direct(Duration timeout) {
         return (host, port) -> {
             if (host.isBlank()) {
-                throw new UnknownHostException("no host name");
+                throw new UnknownHostException("the host name is empty");
             }
             IOException failure = new UnknownHostException(host);
             for (InetAddress address : InetAddress.getAllByName(host)) {

@@ -23,7 +23,7 @@ final class SshConnection {
     private final SshAccess access;
     private final SshConnector connector;
     private final BooleanSupplier interactive;
-    private final SudoPasswordGuard sudoGuard;
+    private final SudoLockoutGuard sudoGuard;
     private final List<SshSession> retiredSessions = new ArrayList<>();
     private @Nullable SharedFuture<SshSession> attempt;
     private boolean closed;
@@ -40,7 +40,7 @@ final class SshConnection {
         this.access = access;
         this.connector = connector;
         this.interactive = interactive;
-        this.sudoGuard = new SudoPasswordGuard(System::nanoTime, interactive);
+        this.sudoGuard = new SudoLockoutGuard(System::nanoTime, interactive);
     }
 
     SshAccess access() {
@@ -51,7 +51,7 @@ final class SshConnection {
         return connector;
     }
 
-    SudoPasswordGuard sudoGuard() {
+    SudoLockoutGuard sudoGuard() {
         return sudoGuard;
     }
 

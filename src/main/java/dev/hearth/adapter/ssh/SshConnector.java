@@ -10,8 +10,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 
 /**
- * Opens SSH sessions. It connects to the jump host if there is one, waits for a handshake permit, and performs the
- * handshake.
+ * Opens SSH sessions. It connects to the jump host if there is one, waits until the limit on concurrent handshakes
+ * allows another, and performs the handshake.
  */
 final class SshConnector {
     private final SshCredentialsProvider credentialsProvider;

@@ -33,7 +33,8 @@ sealed interface SshCredentials {
         @Override
         public void applyTo(Session session) {
             session.setIdentityRepository(identities);
-            // JSch does not offer hardware security keys because it cannot sign with them, but an agent can.
+            // By default JSch does not offer hardware security keys, because it cannot sign with them. An agent can, so
+            // enable their algorithms.
             session.setConfig(
                     ACCEPTED_ALGORITHMS,
                     JSch.getConfig(ACCEPTED_ALGORITHMS) + "," + String.join(",", PrivateKeyFile.SECURITY_KEY_TYPES));

@@ -93,7 +93,8 @@ final class SshCredentialsProvider {
             Arrays.fill(text, (byte) 0);
         }
         IdentityRepository identities = jsch.getIdentityRepository();
-        // Current servers do not accept DSA keys (OpenSSH 7.0 release notes) and do not say why.
+        // Reject DSA keys here, because current servers refuse them without giving a reason (OpenSSH 7.0 release
+        // notes).
         if (identities.getIdentities().stream()
                 .anyMatch(identity -> identity.getAlgName().equals("ssh-dss"))) {
             throw PrivateKeyFile.unreadable(file.path(), "dsa", null);
@@ -135,7 +136,7 @@ final class SshCredentialsProvider {
         } catch (JSchException e) {
             throw PrivateKeyFile.unreadable(file.path(), "format", e);
         } catch (RuntimeException e) {
-            JschLogAdapter.LOG.debug("a key did not open", e);
+            JschLogAdapter.LOG.debug("cannot decrypt the private key", e);
             decrypted = false;
         } finally {
             Arrays.fill(utf8, (byte) 0);

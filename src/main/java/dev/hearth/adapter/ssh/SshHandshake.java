@@ -53,7 +53,7 @@ final class SshHandshake {
             session.setConfig("PreferredAuthentications", "none");
             session.connect((int) settings.connectTimeout().toMillis());
             session.disconnect();
-            throw new IllegalStateException("jsch went past a host key that nobody accepted");
+            throw new IllegalStateException("JSch continued the handshake although the host key was not accepted");
         } catch (JSchException e) {
             SshPublicKey presentedKey = verifier.presentedKey().orElse(null);
             if (presentedKey == null) {

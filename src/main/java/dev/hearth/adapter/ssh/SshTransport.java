@@ -26,7 +26,7 @@ final class SshTransport implements SocketFactory {
 
     private final SocketDialer dialer;
     private volatile boolean established;
-    /** The time that the server may still take until the session is established. */
+    /** The remaining time budget for waiting on the server before the session is established. */
     private long handshakeNanosLeft;
 
     private volatile @Nullable Socket socket;
@@ -112,7 +112,7 @@ final class SshTransport implements SocketFactory {
             try {
                 current.close();
             } catch (IOException e) {
-                JschLogAdapter.LOG.debug("closing a connection", e);
+                JschLogAdapter.LOG.debug("cannot close the socket", e);
             }
         }
     }
@@ -131,7 +131,7 @@ final class SshTransport implements SocketFactory {
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
             if (!established && handshakeNanosLeft < 0) {
-                throw new SocketTimeoutException("the handshake took too long");
+                throw new SocketTimeoutException("the SSH handshake timed out");
             }
             int count;
             long startNanos = System.nanoTime();

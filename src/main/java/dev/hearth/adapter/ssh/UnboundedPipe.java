@@ -9,11 +9,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Passes bytes from one thread to another, with a read timeout.
+ * Passes bytes from one thread to another, with a read timeout. It carries an SSH session that is tunneled through a
+ * jump host.
  *
- * <p>Writes never block, because the writer is the jump host session's only reader thread, and this pipe's reader may
- * be waiting for that thread before it can write. The buffer stays small because the reader decrypts as fast as the
- * writer does.
+ * <p>Writes never block, to avoid a deadlock: the writer is the only thread that receives data for the jump host's
+ * session, and the pipe's reader may itself be waiting for that thread before it can send. The buffer stays small
+ * because the reader decrypts as fast as the writer does.
  */
 final class UnboundedPipe extends InputStream {
     private final Deque<byte[]> chunks = new ArrayDeque<>();
@@ -85,7 +86,7 @@ final class UnboundedPipe extends InputStream {
         while (chunks.isEmpty() && !closed) {
             long remainingMillis = timeoutMillis == 0 ? 60_000 : (deadline - System.nanoTime()) / 1_000_000 + 1;
             if (timeoutMillis != 0 && System.nanoTime() >= deadline) {
-                throw new SocketTimeoutException("nothing in " + timeoutMillis + " ms");
+                throw new SocketTimeoutException("read timed out after " + timeoutMillis + " ms");
             }
             try {
                 wait(Math.max(1, remainingMillis));

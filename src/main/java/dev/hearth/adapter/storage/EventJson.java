@@ -14,7 +14,7 @@ import java.util.Optional;
  * {@code {"seq":1,"at":"…","event":"step-done","step":"node1/facts",…}}.
  *
  * <p>This is the format of both the journal and the CLI's machine-readable output, so keys and values may be added but
- * never renamed. Instants and durations are ISO 8601. {@link EventBinding} defines the fields.
+ * never renamed. Instants and durations are ISO 8601. {@link RunEventJsonBinding} defines the fields.
  */
 public final class EventJson {
     private record Header(long seq, Instant at) {}
@@ -23,8 +23,8 @@ public final class EventJson {
 
     /** Returns the entry as one line without a terminator. */
     public String toLine(JournalEntry entry) {
-        ObjectNode json = EventBinding.MAPPER.valueToTree(new Header(entry.seq(), entry.at()));
-        ObjectNode event = EventBinding.MAPPER.valueToTree(entry.event());
+        ObjectNode json = RunEventJsonBinding.MAPPER.valueToTree(new Header(entry.seq(), entry.at()));
+        ObjectNode event = RunEventJsonBinding.MAPPER.valueToTree(entry.event());
         return json.setAll(event).toString();
     }
 
@@ -33,7 +33,7 @@ public final class EventJson {
      * {@code {"at":"…","event":"problem","problem":{"code":"confirmation-missing",…}}}.
      */
     public String toLine(Instant at, Problem problem) {
-        return EventBinding.MAPPER
+        return RunEventJsonBinding.MAPPER
                 .valueToTree(new ProblemLine(at, "problem", problem))
                 .toString();
     }
@@ -41,13 +41,13 @@ public final class EventJson {
     /** Parses a line. Returns empty if it is not valid JSON or has an event type that this version does not know. */
     public Optional<JournalEntry> parseEntry(String line) {
         try {
-            if (!(EventBinding.MAPPER.readTree(line) instanceof ObjectNode json)) {
+            if (!(RunEventJsonBinding.MAPPER.readTree(line) instanceof ObjectNode json)) {
                 return Optional.empty();
             }
             JournalMigration.addMissingFacts(json);
-            EventBinding.nestMessages(json);
-            Header header = EventBinding.MAPPER.treeToValue(json, Header.class);
-            return Optional.ofNullable(EventBinding.MAPPER.treeToValue(json, RunEvent.class))
+            RunEventJsonBinding.nestMessages(json);
+            Header header = RunEventJsonBinding.MAPPER.treeToValue(json, Header.class);
+            return Optional.ofNullable(RunEventJsonBinding.MAPPER.treeToValue(json, RunEvent.class))
                     .map(event -> new JournalEntry(header.seq(), header.at(), event));
         } catch (JsonProcessingException | IllegalArgumentException e) {
             return Optional.empty();

@@ -37,7 +37,7 @@ public final class FileVerificationCache implements VerificationCache {
         } catch (NoSuchFileException e) {
             // The cache does not exist yet.
         } catch (IOException e) {
-            LOG.info("{} is not used: {}", file, e.toString());
+            LOG.info("cannot read the verification cache {}: {}", file, e.toString());
         }
         return cache;
     }
@@ -59,7 +59,7 @@ public final class FileVerificationCache implements VerificationCache {
             Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(file, checksum + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            LOG.info("{} is not kept: {}", file, e.toString());
+            LOG.info("cannot write the verification cache {}: {}", file, e.toString());
         }
     }
 }

@@ -85,7 +85,8 @@ public final class FolderClusterStore implements ClusterStore {
             ClusterDraft loaded = read(draftFile);
             Path target = folderOf(loaded.name());
             if (!target.equals(folder) && !Files.exists(target)) {
-                // Complete a rename that was interrupted between its two steps.
+                // A rename saves the draft with its new name and then moves the folder. Complete one that was
+                // interrupted before the move.
                 Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
                 return summarize(target);
             }
@@ -190,7 +191,7 @@ public final class FolderClusterStore implements ClusterStore {
                         healthCheck.checkedAt() + " " + healthCheck.level() + " " + healthCheck.healthyMembers() + "/"
                                 + healthCheck.servers() + "\n");
             } catch (ProblemException e) {
-                LOG.info("how {} was found is not remembered: {}", name, e.getMessage());
+                LOG.info("cannot save the health check result of {}: {}", name, e.getMessage());
             }
         }
     }
@@ -201,7 +202,7 @@ public final class FolderClusterStore implements ClusterStore {
         try {
             Files.deleteIfExists(built);
             Files.deleteIfExists(built.resolveSibling(LAST_HEALTH_CHECK_FILE));
-            // The next build uses the versions that are current at that time.
+            // Delete the recorded versions, so that the next build uses the versions that are current at that time.
             Files.deleteIfExists(built.resolveSibling("releases.yaml"));
         } catch (IOException e) {
             throw unwritable(built, e);
@@ -236,7 +237,10 @@ public final class FolderClusterStore implements ClusterStore {
         }
     }
 
-    /** Keeps a window that has been open since before an update from overwriting what the newer Hearth saved. */
+    /**
+     * Fails if the file has a newer schema version. This keeps a Hearth instance that has been running since before an
+     * update from overwriting what the newer version saved.
+     */
     private void rejectNewerSchema(Path file) throws ProblemException {
         try {
             if (Files.exists(file)) {
@@ -281,7 +285,10 @@ public final class FolderClusterStore implements ClusterStore {
                 .asException();
     }
 
-    /** Moves the corrupt file instead of copying it, so that the next save is not mistaken for it. */
+    /**
+     * Sets a corrupt file aside. The file is moved instead of copied, so that the next saved draft is not mistaken for
+     * the corrupt one.
+     */
     private ProblemException quarantine(Path file, String detail) throws ProblemException {
         Path backup = file.resolveSibling(file.getFileName() + ".corrupt-" + BACKUP_TIMESTAMP.format(clock.instant()));
         try {
@@ -318,7 +325,10 @@ public final class FolderClusterStore implements ClusterStore {
         }
     }
 
-    /** Also returns empty if the file is unreadable. The next health check rewrites it. */
+    /**
+     * Returns the stored health check, or empty if its file is missing or unreadable. The next health check rewrites
+     * the file.
+     */
     private static Optional<LastHealthCheck> readLastHealthCheck(Path folder) {
         try {
             String[] fields = Files.readString(folder.resolve(LAST_HEALTH_CHECK_FILE))

@@ -31,7 +31,7 @@ public final class HealthJson {
         ObjectNode json = mapper.createObjectNode();
         json.put("at", at.toString())
                 .put("event", "health")
-                .put("level", JsonValues.toKebabCase(health.level(inSync)))
+                .put("level", JsonEnumNames.toKebabCase(health.level(inSync)))
                 .put("api", health.apiReachable())
                 .put("pages", health.ingressReachable())
                 .put("servers", health.servers().servers())
@@ -55,18 +55,18 @@ public final class HealthJson {
         try {
             return mapper.writeValueAsString(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of texts is always JSON", e);
+            throw new IllegalStateException("cannot serialize the cluster health as JSON", e);
         }
     }
 
     private static void write(ComponentHealth component, ObjectNode json) {
         json.put("id", component.id().value())
-                .put("state", JsonValues.toKebabCase(component.state()))
+                .put("state", JsonEnumNames.toKebabCase(component.state()))
                 .put("version", component.version())
                 .put("figure", component.keyFigure().english());
         ArrayNode problems = json.putArray("problems");
         for (Problem problem : component.problems()) {
-            JsonNode tree = EventBinding.MAPPER.valueToTree(problem);
+            JsonNode tree = RunEventJsonBinding.MAPPER.valueToTree(problem);
             problems.add(tree);
         }
     }

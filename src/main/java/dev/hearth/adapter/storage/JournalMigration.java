@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Recovers typed facts from journal lines that have only English sentences. This is the only code that parses text
- * written by Hearth. The patterns describe stored journals, so they must not follow changes to the bundles.
+ * Upgrades journal lines from earlier releases, which describe a step's result only as an English sentence, by parsing
+ * the sentence into a {@link StepFact}. This is the only code that parses text written by Hearth. The patterns describe
+ * journals that already exist, so they must not change when the wording in the text bundles does.
  */
 final class JournalMigration {
     private static final Pattern SSH = Pattern.compile("ssh (.+)");
@@ -29,7 +30,9 @@ final class JournalMigration {
             String step = line.path("step").asText();
             Optional<StepFact> fact = parseFact(
                     step.substring(step.indexOf('/') + 1), line.path("evidence").asText());
-            line.set("facts", EventBinding.MAPPER.valueToTree(fact.stream().toArray(StepFact[]::new)));
+            line.set(
+                    "facts",
+                    RunEventJsonBinding.MAPPER.valueToTree(fact.stream().toArray(StepFact[]::new)));
         }
         for (JsonNode element : line.path("changes")) {
             if (element instanceof ObjectNode change && !change.has("affectsAllNodes")) {

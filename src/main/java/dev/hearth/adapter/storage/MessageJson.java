@@ -4,24 +4,25 @@ package dev.hearth.adapter.storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The JSON form of a message: a string if it is verbatim, {@code {"key":"not-found","args":{"name":"k3s"}}} if it has a
- * key, and {@code {"separator":", ","parts":[…]}} if it is joined.
+ * Converts a {@link LocalizableMessage} to and from JSON: a string for untranslated text,
+ * {@code {"key":"not-found","args":{"name":"k3s"}}} for a text from the bundles, and {@code {"separator":",
+ * ","parts":[…]}} for several joined messages.
  */
 final class MessageJson {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private MessageJson() {}
 
-    static JsonNode write(Message message) {
+    static JsonNode write(LocalizableMessage message) {
         return switch (message) {
-            case Message.Verbatim(String text) -> NODES.textNode(text);
-            case Message.Keyed(MessageKey key, List<Message> arguments) -> {
+            case LocalizableMessage.Verbatim(String text) -> NODES.textNode(text);
+            case LocalizableMessage.Keyed(MessageKey key, List<LocalizableMessage> arguments) -> {
                 ObjectNode json = NODES.objectNode().put("key", key.id());
                 ObjectNode args = json.putObject("args");
                 for (int i = 0; i < arguments.size(); i++) {
@@ -29,7 +30,7 @@ final class MessageJson {
                 }
                 yield json;
             }
-            case Message.Joined(String separator, List<Message> parts) -> {
+            case LocalizableMessage.Joined(String separator, List<LocalizableMessage> parts) -> {
                 ObjectNode json = NODES.objectNode().put("separator", separator);
                 json.putArray("parts")
                         .addAll(parts.stream().map(MessageJson::write).toList());
@@ -39,23 +40,24 @@ final class MessageJson {
     }
 
     /** Returns empty if the JSON is malformed, or if another version wrote it with other keys or parameters. */
-    static Optional<Message> read(JsonNode json) {
+    static Optional<LocalizableMessage> read(JsonNode json) {
         if (json.isTextual()) {
-            return Optional.of(Message.verbatim(json.textValue()));
+            return Optional.of(LocalizableMessage.verbatim(json.textValue()));
         }
         if (json.has("parts")) {
             return readAll(json.path("parts").valueStream().toList())
-                    .map(parts -> new Message.Joined(json.path("separator").asText(), parts));
+                    .map(parts ->
+                            new LocalizableMessage.Joined(json.path("separator").asText(), parts));
         }
         return MessageKey.findById(json.path("key").asText())
                 .flatMap(key -> readAll(key.parameters().stream()
                                 .map(json.path("args")::path)
                                 .toList())
-                        .map(arguments -> new Message.Keyed(key, arguments)));
+                        .map(arguments -> new LocalizableMessage.Keyed(key, arguments)));
     }
 
-    private static Optional<List<Message>> readAll(List<JsonNode> nodes) {
-        List<Message> messages =
+    private static Optional<List<LocalizableMessage>> readAll(List<JsonNode> nodes) {
+        List<LocalizableMessage> messages =
                 nodes.stream().flatMap(node -> read(node).stream()).toList();
         return messages.size() == nodes.size() ? Optional.of(messages) : Optional.empty();
     }

@@ -25,7 +25,7 @@ final class PlanFileKeys {
             "advanced",
             "accepted",
             "remediate");
-    /** The released name of {@code remediate}. It is still read, but not written. */
+    /** The name that the first release used for {@code remediate}. It is still read, but not written. */
     static final String REMEDIATE_ALIAS = "mend";
 
     static final List<String> ROOT_WITH_ALIASES =

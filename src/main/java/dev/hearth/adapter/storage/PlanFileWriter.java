@@ -152,7 +152,10 @@ final class PlanFileWriter {
         return mapping(keys);
     }
 
-    /** Returns a list if it reads back as the same text, and a scalar otherwise. */
+    /**
+     * Returns the DNS servers as a YAML list if reading that list gives back the entered text, and as a single scalar
+     * otherwise.
+     */
     private static Node dnsServers(String typed) {
         List<String> servers =
                 Arrays.stream(typed.split(",", -1)).map(String::strip).toList();

@@ -21,8 +21,8 @@ final class PlanNodesEditor {
     /**
      * Replaces the nodes and drops the accepted risks and remediations of removed nodes.
      *
-     * @param draft supplies the nodes and decisions, with paths as they appear in the file; its other values are
-     *     ignored
+     * @param draft supplies the nodes and the decisions about preflight findings, with file paths as they are written
+     *     in the plan file; its other values are ignored
      * @return the edited text, or empty if it would not parse to the expected draft
      */
     static Optional<String> replaceNodes(String text, ClusterDraft draft) throws YamlReadException {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -59,7 +59,7 @@ record ProblemJson(
         Optional<ProblemCode> known = Stream.of(ProblemCode.values())
                 .filter(each -> each.id().equals(code))
                 .findFirst();
-        Map<String, Message> messages = new TreeMap<>();
+        Map<String, LocalizableMessage> messages = new TreeMap<>();
         argMessages.forEach((name, json) -> MessageJson.read(json).ifPresent(message -> messages.put(name, message)));
         Problem problem = new Problem(
                 known.orElse(ProblemCode.UNEXPECTED),

@@ -32,7 +32,7 @@ public final class ReplicaIncreaseJson {
         try {
             return mapper.writeValueAsString(json);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree of texts is always JSON", e);
+            throw new IllegalStateException("cannot serialize the replica increase as JSON", e);
         }
     }
 }

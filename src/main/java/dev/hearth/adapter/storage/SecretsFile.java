@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** Reads the CLI's secrets file, a YAML mapping of names to values. Its content never appears in an error message. */
 public final class SecretsFile {
-    /** The names that apply to every node without a value of its own. */
+    /** The secret names that need no node prefix. Such a secret applies to every node that has no value of its own. */
     static final List<String> SHARED_NAMES = List.of("ssh-password", "sudo-password", "key-passphrase");
 
     private SecretsFile() {}

@@ -38,7 +38,7 @@ public final class YamlPreferencesStore implements PreferencesStore {
 
     @Override
     public ReadResult read() {
-        // This is the common case. Returning early avoids loading SnakeYAML before the window opens.
+        // Usually there is no preferences file. Returning early avoids loading SnakeYAML before the window opens.
         if (Files.notExists(file)) {
             return new ReadResult(UserPreferences.DEFAULTS, Optional.empty());
         }
@@ -54,9 +54,9 @@ public final class YamlPreferencesStore implements PreferencesStore {
         YamlSettingsDocument document = loadDocument();
         parse(document);
         document.put("schema", String.valueOf(SCHEMA));
-        document.put("theme", JsonValues.toKebabCase(newPreferences.theme()));
-        document.put("language", JsonValues.toKebabCase(newPreferences.language()));
-        document.put("motion", JsonValues.toKebabCase(newPreferences.animations()));
+        document.put("theme", JsonEnumNames.toKebabCase(newPreferences.theme()));
+        document.put("language", JsonEnumNames.toKebabCase(newPreferences.language()));
+        document.put("motion", JsonEnumNames.toKebabCase(newPreferences.animations()));
         document.put(
                 "data-folder",
                 newPreferences.dataDirectory().map(Path::toString).orElse(""));

@@ -41,7 +41,10 @@ import org.yaml.snakeyaml.representer.Representer;
 final class YamlTree {
     /** Far larger than any of Hearth's files. */
     static final int MAX_BYTES = 1 << 20;
-    /** The maximum nesting depth. For each level that it opens, SnakeYAML scans up to a thousand open ones. */
+    /**
+     * The maximum nesting depth. Deep nesting makes parsing slow: for each level that it opens, SnakeYAML scans up to a
+     * thousand open ones.
+     */
     private static final int MAX_DEPTH = 50;
 
     private YamlTree() {}
@@ -106,7 +109,7 @@ final class YamlTree {
             int depth = 0;
             for (Event event : newYaml(false).parse(new StringReader(text))) {
                 if (event instanceof AliasEvent) {
-                    throw new YamlReadException("an alias (*)", event.getStartMark());
+                    throw new YamlReadException("an alias (*), which is not supported", event.getStartMark());
                 }
                 depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
                 if (depth > MAX_DEPTH) {
@@ -162,7 +165,7 @@ final class YamlTree {
             for (NodeTuple tuple : mapping.getValue()) {
                 if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
                     throw new YamlReadException(
-                            "a key that is no text", tuple.getKeyNode().getStartMark());
+                            "a key that is not a scalar", tuple.getKeyNode().getStartMark());
                 }
                 if (!keys.add(key.getValue())) {
                     throw new YamlReadException("a second " + key.getValue(), key.getStartMark());

@@ -25,7 +25,7 @@ public interface InjectableFault {
         return true;
     }
 
-    /** Returns whether the fault can be enabled now. Some faults need an existing cluster. */
+    /** Returns whether the fault can be enabled now. Some faults can only be injected into an existing cluster. */
     default boolean isAvailable() {
         return true;
     }
@@ -35,7 +35,10 @@ public interface InjectableFault {
         return true;
     }
 
-    /** Returns a field of the page on which the fault shows up, or empty if the normal flow reaches it anyway. */
+    /**
+     * Returns a field on the wizard page where the fault becomes visible, or empty if the user encounters the fault
+     * without opening a particular page.
+     */
     default Optional<FieldPath> relatedField() {
         return Optional.empty();
     }

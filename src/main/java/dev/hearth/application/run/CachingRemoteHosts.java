@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * goes to the node.
  */
 final class CachingRemoteHosts implements RemoteHosts {
-    /** How long a result is cached. The limit lets a probe that polls see a change. */
+    /** How long a result is cached. Results expire so that a step that polls eventually sees a change. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(10);
 
     private final RemoteHosts hosts;
@@ -106,8 +106,8 @@ final class CachingRemoteHosts implements RemoteHosts {
         private boolean ended;
 
         /**
-         * Wraps the write lock so that acquiring it disables the cache. The lock is more reliable than an event: no
-         * step applies a change without it, whereas a listener that throws receives no further events.
+         * Wraps the write lock so that acquiring it disables the cache. This is more reliable than listening for a run
+         * event: no step applies a change without the lock, whereas a listener that throws receives no further events.
          */
         WriteLock cacheUntilAcquired(WriteLock writeLock) {
             return () -> {

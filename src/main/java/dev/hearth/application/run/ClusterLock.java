@@ -40,15 +40,19 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLock.class);
     private static final long HEARTBEAT_INTERVAL_SECONDS = 15;
     /**
-     * How long a heartbeat stays valid. Other instances wait longer before they take over
-     * ({@link RunLockHolder#STALE_AFTER}), and heartbeats that a dead server delays take longer too.
+     * How long this run relies on its last heartbeat before it verifies its locks again. Other instances wait longer
+     * than this before they take over ({@link RunLockHolder#STALE_AFTER}). A heartbeat that is delayed by a dead server
+     * also takes longer than this.
      */
     private static final Duration HEARTBEAT_VALIDITY = Duration.ofSeconds(40);
     /** How long to wait for the network, which is briefly unavailable after the workstation resumes from sleep. */
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     private static final long RETRY_DELAY_SECONDS = 1;
-    /** Time within which a competing run releases its first server after finding another server locked by this run. */
+    /**
+     * How long to wait when two runs have each locked some servers. Within this time, the competing run notices this
+     * run's lock and releases the server that it had locked.
+     */
     private static final long CONTENTION_DELAY_SECONDS = 3;
 
     private final List<NodeSpec> servers;
@@ -180,7 +184,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
                     .filter(existing ->
                             !existing.lock().id().equals(ownLock.get().id()));
             if (holder.isPresent() && isOrphaned.test(holder.get())) {
-                LOG.info("{} is locked by a run of this computer that is gone", server.name());
+                LOG.info("{} has an orphaned lock from a run on this computer that no longer exists", server.name());
                 shell.releaseLock(path, holder.get().lock().id());
                 holder = shell.tryAcquireLock(path, ownLock.get());
             }
@@ -193,7 +197,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
             }
             return holder;
         } catch (ProblemException e) {
-            LOG.info("no lock on {}: {}", server.name(), e.getMessage());
+            LOG.info("cannot acquire the lock on {}: {}", server.name(), e.getMessage());
             // Retry only transient failures, so that a wrong password is not tried repeatedly.
             if (e.problem().retry() == RetryHint.SOON) {
                 pendingServers.add(server);
@@ -251,7 +255,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
                         bootIdsOfLockedServers.remove(shell);
                     }
                 } catch (ProblemException e) {
-                    LOG.info("the lock was not kept up: {}", e.getMessage());
+                    LOG.info("cannot send the lock heartbeat: {}", e.getMessage());
                     failures.add(e);
                 }
             }
@@ -265,7 +269,10 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
         }
     }
 
-    /** Locks a rebooted server again, unless another run was faster. A reboot removes the lock without a takeover. */
+    /**
+     * Locks a server again after a reboot, unless another run has locked it first. A reboot removes the lock file,
+     * which must not be mistaken for a takeover.
+     */
     private boolean relockIfRebooted(NodeClient shell) throws ProblemException, InterruptedException {
         String previousBootId = bootIdsOfLockedServers.get(shell);
         if (previousBootId == null) {
@@ -276,7 +283,9 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
         boolean relocked = !bootId.equals(previousBootId)
                 && shell.tryAcquireLock(path, ownLock.get()).isEmpty();
         if (relocked) {
-            LOG.info("{} was restarted, and locked again", shell.host().access().host());
+            LOG.info(
+                    "reacquired the lock on {} after a reboot",
+                    shell.host().access().host());
             bootIdsOfLockedServers.put(shell, bootId);
         }
         return relocked;
@@ -292,7 +301,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
             try {
                 openShell(server).findLockHolder(path).ifPresent(holder -> staleLocks.put(server, holder));
             } catch (ProblemException e) {
-                LOG.info("nothing to take over on {}: {}", server.name(), e.getMessage());
+                LOG.info("cannot read the lock on {} for a takeover: {}", server.name(), e.getMessage());
             }
         }
         for (Map.Entry<NodeSpec, RunLockHolder> entry : staleLocks.entrySet()) {
@@ -305,7 +314,10 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
                 openShell(entry.getKey())
                         .releaseLock(path, entry.getValue().lock().id());
             } catch (ProblemException e) {
-                LOG.info("not taken over on {}: {}", entry.getKey().name(), e.getMessage());
+                LOG.info(
+                        "cannot release the stale lock on {}: {}",
+                        entry.getKey().name(),
+                        e.getMessage());
             }
         }
     }
@@ -328,7 +340,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
     void awaitRelease(Duration timeout) throws InterruptedException {
         if (!bootIdsOfLockedServers.isEmpty() && !released.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
             LOG.info(
-                    "locks were left on {}",
+                    "timed out releasing the locks on {}",
                     bootIdsOfLockedServers.keySet().stream()
                             .map(shell -> shell.host().access().host())
                             .toList());
@@ -360,7 +372,7 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
         try {
             shell.releaseLock(path, ownLock.get().id());
         } catch (ProblemException e) {
-            LOG.info("a lock was left: {}", e.getMessage());
+            LOG.info("cannot release a lock: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -75,11 +75,11 @@ final class ClusterLockRegistry {
     }
 
     /**
-     * Returns whether a lock belongs to this workstation and its process has either exited or is this process and does
-     * not know the lock.
+     * Returns whether a lock was created on this workstation by a run that no longer exists: either its process has
+     * exited, or it is this process and no active run holds the lock.
      *
-     * <p>The owner is compared too: copied or roaming settings carry the same installation ID to another computer,
-     * whose processes are not visible here.
+     * <p>The owner ({@code user@computer}) is compared too, because copied or roaming settings carry the same
+     * installation ID to another computer, whose processes are not visible here.
      */
     private boolean isOrphaned(RunLockHolder holder, RunLock ownLock) {
         RunLock lock = holder.lock();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.application.run;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
@@ -15,13 +15,14 @@ import java.time.Instant;
  * @param text the text in the UI language
  * @param original the untranslated text, for reports
  */
-public record LogLine(Instant at, String step, String component, LogLevel level, String text, Message original) {
+public record LogLine(
+        Instant at, String step, String component, LogLevel level, String text, LocalizableMessage original) {
     public LogLine(Instant at, String step, String component, LogLevel level, String text) {
-        this(at, step, component, level, text, Message.verbatim(text));
+        this(at, step, component, level, text, LocalizableMessage.verbatim(text));
     }
 
     /** Creates a line for the output of a running step. */
-    public static LogLine output(Instant at, StepId step, Message message, Plan plan) {
+    public static LogLine output(Instant at, StepId step, LocalizableMessage message, Plan plan) {
         LogLine line = of(at, step, LogLevel.OUTPUT, message.english(), plan);
         return new LogLine(at, line.step(), line.component(), line.level(), line.text(), message);
     }

@@ -27,7 +27,7 @@ public interface NodeAccess {
     void takeOver(ClusterSpec spec) throws ProblemException, InterruptedException;
 
     /**
-     * The access of one run.
+     * The lock and listener that one run holds until it ends.
      *
      * @param lock acquired before each change
      * @param listener must receive all events of the run

@@ -9,13 +9,13 @@ public enum OperationType {
     BUILD,
     /** Runs the build plan against an existing cluster. */
     REPAIR,
-    /** Runs the plan with one additional node. */
+    /** Adds a node, by running the build plan with that node included. */
     GROWTH,
     REMOVAL,
     UNINSTALL,
     DRILL,
     KIT_CHECK,
-    /** A repair that also rotates the sealing key. */
+    /** A repair that also rotates the Sealed Secrets key. */
     SEALING_KEY,
     SNAPSHOT,
     RESTORE,

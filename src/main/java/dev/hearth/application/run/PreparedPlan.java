@@ -60,7 +60,7 @@ public record PreparedPlan(
 
     /**
      * Returns the versions to record for the cluster after a successful run. A cluster with nodes that Hearth did not
-     * set up cannot be upgraded, so nothing is recorded and each Hearth uses its own versions.
+     * set up cannot be upgraded, so nothing is recorded for it and each Hearth release uses its own bundled versions.
      */
     public Optional<Releases> releasesToPin() {
         if (operation == OperationType.UPGRADE) {

@@ -4,9 +4,9 @@ package dev.hearth.domain.cluster;
 import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressConflict;
+import dev.hearth.domain.network.AddressConflictCode;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressOwner.Kind;
-import dev.hearth.domain.network.ConflictCode;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.problem.FieldPath;
@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Collects the IP address claims of a draft and reports each conflict at the fields that cause it. */
+/** Collects the IP addresses and ranges that a draft uses, and reports each conflict at the fields that cause it. */
 final class AddressConflictValidator {
     private final boolean traefikIpExplicit;
     /**
-     * Whether the API address is the IP of an adopted server. In that case it is not announced as a VIP and belongs
-     * only to that server.
+     * Whether the API address is the IP of a server in an imported cluster. In that case it is not announced as a VIP
+     * and belongs only to that server.
      */
     private final boolean apiUsesNodeIp;
 
@@ -75,11 +75,11 @@ final class AddressConflictValidator {
 
     void validate(DraftProblemCollector problems) {
         for (AddressConflict conflict : claims().map(AddressClaims::conflicts).orElse(List.of())) {
-            if (conflict.code() == ConflictCode.POOL_TOO_SMALL) {
+            if (conflict.code() == AddressConflictCode.POOL_TOO_SMALL) {
                 report(problems, conflict, AddressOwner.POOL, AddressOwner.TRAEFIK);
             } else if (!isReportedElsewhere(conflict)) {
                 report(problems, conflict, conflict.owner(), conflict.other());
-                if (conflict.code() == ConflictCode.OVERLAP) {
+                if (conflict.code() == AddressConflictCode.OVERLAP) {
                     report(problems, conflict, conflict.other(), conflict.owner());
                 }
             }
@@ -108,7 +108,7 @@ final class AddressConflictValidator {
                 conflict.addresses().toString());
         problems.add(
                 fieldOf(owner),
-                conflict.code() == ConflictCode.POOL_TOO_SMALL
+                conflict.code() == AddressConflictCode.POOL_TOO_SMALL
                         ? Problem.warning(ProblemCode.ADDRESS_CONFLICT, args)
                         : Problem.blocking(ProblemCode.ADDRESS_CONFLICT, args));
     }

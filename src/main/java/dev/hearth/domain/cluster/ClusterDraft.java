@@ -155,9 +155,9 @@ public record ClusterDraft(
     }
 
     /**
-     * The components installed on top of the control plane.
+     * Settings of the platform, which is the set of components installed on top of the control plane.
      *
-     * @param scope {@code platform}, or {@code control-plane} to install none of them; empty means platform
+     * @param scope {@code platform}, or {@code control-plane} to install none of the components; empty means platform
      * @param highAvailability {@code yes} to use Argo CD's HA manifests; {@code no} or empty otherwise
      */
     public record Platform(
@@ -288,7 +288,7 @@ public record ClusterDraft(
     }
 
     /**
-     * An external service that runs outside Kubernetes.
+     * A service on the LAN that runs outside Kubernetes and is published through Traefik as a reverse proxy.
      *
      * @param scheme the protocol of the service itself, {@code http} or {@code https}; empty means http
      */
@@ -314,7 +314,8 @@ public record ClusterDraft(
      *
      * @param mirror URL or folder of a download mirror
      * @param releases path of a releases.yaml
-     * @param order {@code keep} or {@code overlap}; empty means keep
+     * @param order {@code keep} to run steps in the recommended order, or {@code overlap} to run them in parallel where
+     *     possible; empty means keep
      * @param registries mirror endpoints by image registry
      */
     public record Advanced(

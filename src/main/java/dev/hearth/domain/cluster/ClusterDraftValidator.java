@@ -6,7 +6,7 @@ import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.TokenProviders;
+import dev.hearth.domain.platform.TokenDnsProviders;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -32,7 +32,7 @@ public final class ClusterDraftValidator {
     private ClusterDraftValidator() {}
 
     public static ValidationResult validate(ClusterDraft draft) {
-        return validate(draft, TokenProviders.ALL);
+        return validate(draft, TokenDnsProviders.ALL);
     }
 
     /** Validates a draft that may name any of the given token-only DNS providers. */
@@ -73,7 +73,8 @@ public final class ClusterDraftValidator {
     }
 
     /**
-     * Returns the first node of a draft that contains only a machine's address and SSH settings.
+     * Returns the first node of a draft that contains only one machine's address and SSH settings, as when importing a
+     * cluster.
      *
      * @throws ProblemException with the first blocking problem
      */
@@ -105,7 +106,10 @@ public final class ClusterDraftValidator {
         return createAddressValidator(draft).lan();
     }
 
-    /** Returns the valid address claims for the address map, or empty if the subnet is invalid. */
+    /**
+     * Returns the valid IP addresses and ranges of the draft with their owners, for the address map, or empty if the
+     * subnet is invalid.
+     */
     public static Optional<AddressClaims> parseClaims(ClusterDraft draft) {
         return createAddressValidator(draft).claims();
     }
@@ -117,7 +121,7 @@ public final class ClusterDraftValidator {
     public static Optional<PlatformSpec> parsePlatform(ClusterDraft draft) {
         DraftProblemCollector ignoredProblems = new DraftProblemCollector();
         return PlatformDraftParser.parse(
-                draft, ParsedNetwork.parse(draft.network(), ignoredProblems), TokenProviders.ALL, ignoredProblems);
+                draft, ParsedNetwork.parse(draft.network(), ignoredProblems), TokenDnsProviders.ALL, ignoredProblems);
     }
 
     private static AddressConflictValidator createAddressValidator(ClusterDraft draft) {

@@ -31,7 +31,7 @@ public record ClusterSpec(
     public ClusterSpec {
         nodes = List.copyOf(nodes);
         if (nodes.stream().noneMatch(node -> node.role() == NodeRole.SERVER)) {
-            throw new IllegalArgumentException("a cluster has a server");
+            throw new IllegalArgumentException("a cluster must have at least one server");
         }
     }
 
@@ -39,7 +39,10 @@ public record ClusterSpec(
         return new ClusterSpec(name, addresses, apiName, nodes, platform, sources, order, changed);
     }
 
-    /** Returns the remediations to apply to a node before any other change. Adopted nodes never have any. */
+    /**
+     * Returns the remediations to apply to a node before any other change. Adopted nodes, where Hearth did not install
+     * k3s, never have any.
+     */
     public List<Remediation> remediationsFor(NodeSpec node) {
         return Arrays.stream(Remediation.values())
                 .filter(remediation ->

@@ -5,7 +5,8 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * An etcd snapshot file on a server, or the server's current etcd data.
+ * An etcd snapshot file on a server. It can also stand for the server's live etcd data, from which the cluster can be
+ * reset without a file.
  *
  * @param node name of the server that stores it
  * @param createdAt the creation time according to that server's clock
@@ -16,7 +17,7 @@ public record EtcdSnapshot(String node, String name, long bytes, Instant created
 
     /** How a snapshot was created, derived from its name (k3s documentation, "k3s etcd-snapshot"). */
     public enum Origin {
-        /** Not a file but the server's current data. */
+        /** The server's live etcd data, not a snapshot file. */
         NOW,
         SCHEDULE,
         HEARTH,
@@ -28,7 +29,10 @@ public record EtcdSnapshot(String node, String name, long bytes, Instant created
         }
     }
 
-    /** Returns the pseudo snapshot name for a server's current data. No snapshot file name contains an @. */
+    /**
+     * Returns the name that stands for a server's live etcd data, such as {@code now@node1}. It cannot collide with a
+     * snapshot file, whose name never contains an at sign.
+     */
     public static String currentStateName(String node) {
         return "now@" + node;
     }

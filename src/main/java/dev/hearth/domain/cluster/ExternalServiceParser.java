@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses the external services of a draft. */
+/**
+ * Parses a draft's external services: services on the LAN that run outside the cluster and are published through
+ * Traefik.
+ */
 record ExternalServiceParser(ParsedNetwork network, DraftProblemCollector problems) {
     /** Names used by the platform's own web UIs. */
     private static final Set<String> RESERVED_NAMES = Set.of("argocd", "traefik");

@@ -47,7 +47,7 @@ public final class OperationPreconditions {
         return checkNotAdopted(spec.nodes());
     }
 
-    /** Rejects adopted nodes, because Hearth does not know their full configuration. */
+    /** Rejects adopted nodes, where Hearth did not install k3s, because it does not know their full configuration. */
     private static Optional<Problem> checkNotAdopted(List<NodeSpec> nodes) {
         return nodes.stream()
                 .filter(NodeSpec::adopted)
@@ -76,8 +76,8 @@ public final class OperationPreconditions {
     }
 
     /**
-     * Checks that the sealing key can be rotated. Only a cluster with the platform has a recovery kit to store the key
-     * in.
+     * Checks that the Sealed Secrets key can be rotated. Only a cluster with the platform components has a recovery kit
+     * to store the key in.
      */
     public static Optional<Problem> checkSealingKeyRotation(ClusterSpec spec) {
         return spec.platform() == null
@@ -86,7 +86,7 @@ public final class OperationPreconditions {
     }
 
     /**
-     * Checks that the user confirmed the operation by repeating the name.
+     * Checks that the user confirmed the operation by entering the name of the cluster or node.
      *
      * @param confirmation the text that the user entered; null if none
      */

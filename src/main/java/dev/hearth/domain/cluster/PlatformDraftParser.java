@@ -7,7 +7,7 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import dev.hearth.domain.problem.FieldPath;
@@ -61,7 +61,7 @@ final class PlatformDraftParser {
         Optional<String> domain = parseDomain(
                 source.filter(CertificateSource.PrivateCa.class::isInstance).isPresent());
         Optional<GitTarget> git = new GitDraftParser(input.git(), problems).parse();
-        Optional<RecoverySpec> recovery = parseRecovery();
+        Optional<RecoveryKitSpec> recovery = parseRecovery();
         List<ExternalServiceSpec> services = new ExternalServiceParser(network, problems).parseAll(input.services());
         Optional<Boolean> highAvailability = parseHighAvailability();
         return domain.flatMap(name -> source.flatMap(signer -> git.flatMap(target -> recovery.flatMap(
@@ -177,7 +177,7 @@ final class PlatformDraftParser {
                 : problems.parseOptional(FieldPath.of(field), text, "http-url", FieldValidators::httpUrl);
     }
 
-    private Optional<RecoverySpec> parseRecovery() {
+    private Optional<RecoveryKitSpec> parseRecovery() {
         ClusterDraft.Recovery recovery = input.recovery();
         FieldPath field = FieldPath.of("recovery.file");
         String defaultValue = "~/hearth-" + draft.name().strip() + ".kit.age";
@@ -186,8 +186,8 @@ final class PlatformDraftParser {
         Optional<String> restore = problems.parseOptional(
                 FieldPath.of("recovery.restore"), recovery.restore(), "path", FieldValidators::path);
         String backupLocation = recovery.backupLocation().strip();
-        return file.map(
-                path -> new RecoverySpec(path, backupLocation.isEmpty() ? null : backupLocation, restore.orElse(null)));
+        return file.map(path ->
+                new RecoveryKitSpec(path, backupLocation.isEmpty() ? null : backupLocation, restore.orElse(null)));
     }
 
     /**

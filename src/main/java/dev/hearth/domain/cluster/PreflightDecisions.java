@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 /**
  * The user's decisions about preflight findings, each identified by an id such as {@code node1/res.mem}.
  *
- * @param accepted should-fix findings that the user accepted
- * @param remediations findings that Hearth is to remediate, see {@link Remediation#id}
+ * @param accepted warnings (severity {@code SHOULD_FIX}) that the user accepted
+ * @param remediations findings that Hearth is to fix automatically, see {@link Remediation#id}
  */
 public record PreflightDecisions(Set<String> accepted, Set<String> remediations) {
     public static final PreflightDecisions NONE = new PreflightDecisions(Set.of(), Set.of());
     /**
-     * Matches the id of a known device. A node may also be named {@code lan}, but no check has a name that looks like
-     * an IP address.
+     * Matches the ids that {@link #knownDeviceId(Ipv4)} returns. They cannot be confused with the findings of a node
+     * named {@code lan}, because no check has a name that looks like an IP address.
      */
     private static final Pattern KNOWN_DEVICE_ID = Pattern.compile("lan/[0-9.]+");
 

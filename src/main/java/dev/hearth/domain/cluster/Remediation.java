@@ -31,7 +31,7 @@ public enum Remediation {
     }
 
     /**
-     * Returns the id that the user selects and that the plan file lists under {@code mend}, such as
+     * Returns the id that the user selects and that the plan file lists under {@code remediate}, such as
      * {@code node1/old.vip}.
      */
     public String id(String node) {

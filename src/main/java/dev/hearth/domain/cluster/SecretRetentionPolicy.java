@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decides which secrets are stored, under which names, and for which recipients they may be reused. */
+/**
+ * Decides which secrets are stored in the keychain, under which names, and to which recipients they may be sent later.
+ * A recipient is a node, a jump host, the Git host or the DNS provider.
+ */
 public final class SecretRetentionPolicy {
     /**
      * A non-secret entry that lists the recipients the secrets were entered for. A plan with the same name may later
@@ -34,7 +37,8 @@ public final class SecretRetentionPolicy {
                 .map(NodeSpec::name)
                 .toList();
         Map<SecretRef, Secret> stored = new HashMap<>(provided);
-        // These are needed only once: to restore a new cluster, and to verify a recovery kit.
+        // These passphrases are needed only once: one to restore keys into a new cluster, and the other to verify a
+        // recovery kit.
         stored.remove(SecretRef.restorePassphrase());
         stored.remove(SecretRef.checkPassphrase());
         for (String kind : NODE_SECRET_KINDS) {

@@ -23,7 +23,7 @@ public record SshAccess(
 
     public SshAccess {
         if (port < 1 || port > 65_535) {
-            throw new IllegalArgumentException("a port is 1 to 65535, not " + port);
+            throw new IllegalArgumentException("the port must be between 1 and 65535, but was " + port);
         }
     }
 

@@ -1,10 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-/** Controls whether recommended edges delay steps as hard edges do. */
+/**
+ * Controls whether a step waits only for the steps that it requires, or also for those that are recommended to run
+ * before it.
+ */
 public enum StepOrder {
-    /** All edges are enforced. This is the default. */
+    /** A step waits for both its required and its recommended dependencies. This is the default. */
     KEEP,
-    /** Only hard edges are enforced. This is faster, but a symptom may appear far from its cause. */
+    /**
+     * A step waits only for its required dependencies. This is faster, but a failure may surface in a different step
+     * than the one that caused it.
+     */
     OVERLAP
 }

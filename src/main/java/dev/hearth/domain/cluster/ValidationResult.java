@@ -16,7 +16,7 @@ public record ValidationResult(@Nullable ClusterSpec spec, List<Problem> problem
         problems = List.copyOf(problems);
         if ((spec == null) != problems.stream().anyMatch(Problem::isBlocking)) {
             throw new IllegalArgumentException(
-                    "a specification or a problem that blocks, not " + (spec == null ? "neither" : "both"));
+                    "expected either a spec or a blocking problem, but got " + (spec == null ? "neither" : "both"));
         }
     }
 }

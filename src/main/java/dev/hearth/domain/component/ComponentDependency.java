@@ -9,9 +9,12 @@ package dev.hearth.domain.component;
 public record ComponentDependency(ComponentId component, Strength strength, String reasonKey) {
     /** What happens if the dependency is missing. */
     public enum Strength {
-        /** The installation fails. */
+        /** The installation fails without the dependency. */
         HARD,
-        /** The component works or recovers by itself, but the order keeps each symptom close to its cause. */
+        /**
+         * The component works or recovers by itself without the dependency. Installing the dependency first makes a
+         * failure surface in the component that caused it.
+         */
         RECOMMENDED
     }
 

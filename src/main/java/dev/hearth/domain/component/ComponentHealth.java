@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.component;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +15,8 @@ import java.util.List;
  * @param problems the causes, each with its next action, most serious first; at least one if the component is degraded
  *     or down
  */
-public record ComponentHealth(ComponentId id, State state, String version, Message keyFigure, List<Problem> problems) {
+public record ComponentHealth(
+        ComponentId id, State state, String version, LocalizableMessage keyFigure, List<Problem> problems) {
     public ComponentHealth {
         problems = List.copyOf(problems);
         if (state.isFaulty() && problems.isEmpty()) {
@@ -27,7 +28,8 @@ public record ComponentHealth(ComponentId id, State state, String version, Messa
      * Returns the health of a component that was checked. A blocking problem means that it is down, and a warning that
      * it is degraded. A notice explains why the check has no result yet.
      */
-    public static ComponentHealth of(ComponentId id, String version, Message keyFigure, List<Problem> problems) {
+    public static ComponentHealth of(
+            ComponentId id, String version, LocalizableMessage keyFigure, List<Problem> problems) {
         List<Problem> sorted = problems.stream()
                 .sorted(Comparator.comparing(ComponentHealth::stateFor, Comparator.comparing(State::urgency))
                         .reversed())
@@ -46,7 +48,7 @@ public record ComponentHealth(ComponentId id, State state, String version, Messa
 
     /** Returns the health of a component that could not be checked. */
     public static ComponentHealth unknown(ComponentId id) {
-        return new ComponentHealth(id, State.UNKNOWN, "", Message.EMPTY, List.of());
+        return new ComponentHealth(id, State.UNKNOWN, "", LocalizableMessage.EMPTY, List.of());
     }
 
     /** Whether a component works. */

@@ -59,7 +59,7 @@ public final class KubernetesManifest {
      */
     public static KubernetesManifest of(
             ObjectRef ref, Map<String, Object> content, Function<Map<String, Object>, String> writer) {
-        return new KubernetesManifest(ref, ContentTrees.immutableCopy(content), writer, null);
+        return new KubernetesManifest(ref, JsonLikeTrees.immutableCopy(content), writer, null);
     }
 
     public ObjectRef ref() {
@@ -98,7 +98,7 @@ public final class KubernetesManifest {
     public String checksum() {
         String cached = checksum;
         if (cached == null) {
-            cached = content == null ? Sha256.hexOfParts(List.of(yaml())) : ContentTrees.checksum(content);
+            cached = content == null ? Sha256.hexOfParts(List.of(yaml())) : JsonLikeTrees.checksum(content);
             checksum = cached;
         }
         return cached;

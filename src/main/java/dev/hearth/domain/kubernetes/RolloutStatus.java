@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.kubernetes;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 
 /** The rollout progress of a workload: the numbers of desired, up-to-date and ready pods. */
@@ -10,7 +10,7 @@ public record RolloutStatus(int desired, int updated, int ready) {
         return desired > 0 && updated == desired && ready == desired;
     }
 
-    public Message summary() {
+    public LocalizableMessage summary() {
         return MessageKey.PODS_READY.of(ready, desired);
     }
 

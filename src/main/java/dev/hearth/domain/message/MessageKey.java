@@ -258,10 +258,12 @@ public enum MessageKey {
      * Returns the message with its arguments, in the order of the parameters. An argument may be another message; a
      * collection becomes a comma-separated list, and anything else is taken verbatim.
      */
-    public Message of(Object... arguments) {
-        return new Message.Keyed(
+    public LocalizableMessage of(Object... arguments) {
+        return new LocalizableMessage.Keyed(
                 this,
-                Stream.of(arguments).map(argument -> Message.list(argument)).toList());
+                Stream.of(arguments)
+                        .map(argument -> LocalizableMessage.list(argument))
+                        .toList());
     }
 
     public List<String> parameters() {

@@ -33,8 +33,8 @@ public sealed interface StepFact {
     record Failover(String from, String to, String seconds) implements StepFact {}
 
     /**
-     * Files in Git that the user has modified, and whose workloads keep a different image than planned. The user must
-     * decide about those.
+     * Files in Git that the user has modified and whose workloads therefore keep a container image other than the
+     * planned one. The user must decide whether to update them.
      *
      * @param files the files with their planned images, for display
      */

@@ -10,16 +10,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds address conflicts. Roles that one machine can combine do not conflict: the router is often a DNS server, and
- * Hearth may run on a node. A router never leases its own IP or reserved IPs, whatever its DHCP range is; a preflight
- * check asks whether a node has a reservation. A workstation or DNS server may hold any lease.
+ * Finds IP address conflicts. Roles that one machine can combine do not conflict: the router is often a DNS server, and
+ * Hearth may run on a node.
+ *
+ * <p>Some addresses may be inside the DHCP range. A router never leases its own IP, or an IP with a DHCP reservation,
+ * to another device; a preflight check asks whether a node has such a reservation. The workstation and DNS servers may
+ * themselves use DHCP.
  */
 final class AddressConflictDetector {
     private static final Set<Kind> SECONDARY_ROLES = EnumSet.of(Kind.DNS, Kind.DESKTOP);
     private static final Set<Kind> EXISTING_ON_LAN =
             EnumSet.of(Kind.DNS, Kind.DESKTOP, Kind.GATEWAY, Kind.NODE, Kind.DHCP);
 
-    /** The addresses that the cluster takes. They must not be in the reserved range. */
+    /**
+     * The owners whose addresses Hearth assigns for the cluster. These addresses must not be in the range that is
+     * reserved for other machines.
+     */
     private static final Set<Kind> PLANNED = EnumSet.of(Kind.VIP, Kind.POOL, Kind.TRAEFIK);
 
     private final Cidr subnet;
@@ -64,9 +70,11 @@ final class AddressConflictDetector {
     private void checkPair(AddressOwner first, AddressOwner second, AddressRange shared) {
         Set<Kind> kinds = EnumSet.of(first.kind(), second.kind());
         if (!mayShare(first.kind(), second.kind())) {
-            ConflictCode code = kinds.contains(Kind.NETWORK)
-                    ? ConflictCode.ON_NETWORK_ADDRESS
-                    : kinds.contains(Kind.BROADCAST) ? ConflictCode.ON_BROADCAST_ADDRESS : ConflictCode.OVERLAP;
+            AddressConflictCode code = kinds.contains(Kind.NETWORK)
+                    ? AddressConflictCode.ON_NETWORK_ADDRESS
+                    : kinds.contains(Kind.BROADCAST)
+                            ? AddressConflictCode.ON_BROADCAST_ADDRESS
+                            : AddressConflictCode.OVERLAP;
             conflicts.add(AddressConflict.between(code, first, second, shared));
         }
     }
@@ -93,8 +101,8 @@ final class AddressConflictDetector {
         }
         if (!SECONDARY_ROLES.contains(claim.owner().kind())) {
             AddressRange affected = outside.size() == 1 ? outside.getFirst() : claim.addresses();
-            conflicts.add(
-                    AddressConflict.between(ConflictCode.OUTSIDE_SUBNET, claim.owner(), AddressOwner.SUBNET, affected));
+            conflicts.add(AddressConflict.between(
+                    AddressConflictCode.OUTSIDE_SUBNET, claim.owner(), AddressOwner.SUBNET, affected));
         }
         checkClusterNetworks(claim.owner(), claim.addresses());
     }
@@ -102,12 +110,12 @@ final class AddressConflictDetector {
     private void checkClusterNetworks(AddressOwner owner, AddressRange addresses) {
         addresses
                 .intersection(AddressPlan.PODS.range())
-                .ifPresent(affected -> conflicts.add(
-                        AddressConflict.between(ConflictCode.CLUSTER_NETWORK, owner, AddressOwner.PODS, affected)));
+                .ifPresent(affected -> conflicts.add(AddressConflict.between(
+                        AddressConflictCode.CLUSTER_NETWORK, owner, AddressOwner.PODS, affected)));
         addresses
                 .intersection(AddressPlan.SERVICES.range())
-                .ifPresent(affected -> conflicts.add(
-                        AddressConflict.between(ConflictCode.CLUSTER_NETWORK, owner, AddressOwner.SERVICES, affected)));
+                .ifPresent(affected -> conflicts.add(AddressConflict.between(
+                        AddressConflictCode.CLUSTER_NETWORK, owner, AddressOwner.SERVICES, affected)));
     }
 
     private void checkTraefik(AddressClaims claims) {
@@ -118,10 +126,10 @@ final class AddressConflictDetector {
         }
         if (!pool.get().contains(traefik.get())) {
             conflicts.add(new AddressConflict(
-                    ConflictCode.TRAEFIK_OUTSIDE_POOL, AddressOwner.TRAEFIK, AddressOwner.POOL, traefik.get()));
+                    AddressConflictCode.TRAEFIK_OUTSIDE_POOL, AddressOwner.TRAEFIK, AddressOwner.POOL, traefik.get()));
         } else if (pool.get().size() < AddressPlan.minPoolSize(subnet)) {
             conflicts.add(new AddressConflict(
-                    ConflictCode.POOL_TOO_SMALL, AddressOwner.TRAEFIK, AddressOwner.POOL, pool.get()));
+                    AddressConflictCode.POOL_TOO_SMALL, AddressOwner.TRAEFIK, AddressOwner.POOL, pool.get()));
         }
     }
 }

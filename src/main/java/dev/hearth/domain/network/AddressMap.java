@@ -10,9 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The model of the address grid: the owner of each IP in a subnet, and whether it has a conflict. A cell with several
- * owners shows the most specific one: a single IP before a range, and an existing device before a planned address. The
- * map is built in one pass over the claims, so that a /16 can be rebuilt while a block is dragged.
+ * The model behind the UI's grid of IP addresses: the owner of each IP in a subnet, and whether it has a conflict. A
+ * cell with several owners shows the most specific one: a single IP before a range, and an existing device before a
+ * planned address. The map is built in one pass over the claims, so that even a /16 can be rebuilt while the user drags
+ * an address range.
  */
 public final class AddressMap {
     /** The prefix length of the largest supported subnet, which has 65,536 cells. */

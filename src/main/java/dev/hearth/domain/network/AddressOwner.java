@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * The owner of an address or range. Owners are ordered so that, in a conflict, the first of the two is the one that
- * should move.
+ * The owner of an address or range. Owners are ordered so that, in a conflict, the first of the two is the one whose
+ * address should be changed.
  *
  * @param name distinguishes owners of the same kind, by node name or DNS server IP; empty if the kind has only one
  *     owner
@@ -47,7 +47,9 @@ public record AddressOwner(Kind kind, String name) implements Comparable<Address
         return name.isEmpty() ? kind.id() : kind.id() + ":" + name;
     }
 
-    /** The type of an owner. Those that should move first are declared first. */
+    /**
+     * The type of an owner. In a conflict, the kind that is declared first is the one whose address should be changed.
+     */
     public enum Kind {
         /** The virtual IP of the Kubernetes API. */
         VIP,

@@ -9,9 +9,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Suggests a VIP followed by the pool, with Traefik at the first IP of the pool, near the top of the subnet and clear
- * of everything on the LAN. Candidates are tried in an order that depends only on the subnet and the pool size, and the
- * first free one wins. Adding a node elsewhere therefore never changes a suggestion.
+ * Suggests a VIP followed by the MetalLB address pool, with Traefik at the first IP of the pool, near the top of the
+ * subnet and without overlapping any known address on the LAN. Candidates are tried in an order that depends only on
+ * the subnet and the pool size, and the first free one wins. Adding a node elsewhere therefore never changes a
+ * suggestion.
  *
  * <p>The requested size is tried first, then smaller ones. For each size the order is: a VIP at .200, then other round
  * numbers (.240, .230 and so on), from the highest /24 to the lowest and without crossing a /24 boundary; then the

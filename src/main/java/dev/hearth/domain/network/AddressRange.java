@@ -46,7 +46,7 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
     }
 
     public static AddressRange of(String text) {
-        return parse(text).orElseThrow(() -> new IllegalArgumentException("not a range of addresses: " + text));
+        return parse(text).orElseThrow(() -> new IllegalArgumentException("invalid IP address range: " + text));
     }
 
     public long size() {

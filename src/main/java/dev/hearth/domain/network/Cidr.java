@@ -17,7 +17,7 @@ public record Cidr(Ipv4 network, int prefix) {
 
     public Cidr {
         if (prefix < 0 || prefix > 32) {
-            throw new IllegalArgumentException("a prefix is 0 to 32, not " + prefix);
+            throw new IllegalArgumentException("the prefix length must be between 0 and 32, but was " + prefix);
         }
         if ((network.bits() & ~mask(prefix) & Ipv4.MAX) != 0) {
             throw new IllegalArgumentException(network + "/" + prefix + " has host bits set");
@@ -51,7 +51,7 @@ public record Cidr(Ipv4 network, int prefix) {
     }
 
     public static Cidr of(String text) {
-        return parse(text).orElseThrow(() -> new IllegalArgumentException("not a subnet: " + text));
+        return parse(text).orElseThrow(() -> new IllegalArgumentException("invalid CIDR subnet: " + text));
     }
 
     /** Returns the number of addresses, including the network and broadcast addresses: 1 to 2^32. */

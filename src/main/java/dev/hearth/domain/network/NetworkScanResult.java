@@ -57,7 +57,10 @@ public record NetworkScanResult(
         return new NetworkScanResult(all, mergedLeases, mergedCheckTimes);
     }
 
-    /** Returns the state after scanning the targets. Targets that are not in {@code found} are removed. */
+    /**
+     * Returns this result updated with a new scan of the target IPs. Devices at target IPs that are not in
+     * {@code found} are removed.
+     */
     public NetworkScanResult afterScan(Collection<Ipv4> targets, NetworkScanResult found) {
         SortedMap<Ipv4, DiscoveredDevice> rest = new TreeMap<>(devices);
         rest.keySet()

@@ -17,9 +17,12 @@ public final class NetworkScanTargets {
      * together have nearby IPs.
      */
     private static final int WORKSTATION_PREFIX = 24;
-    /** How many IPs are scanned on each side of a claim. */
+    /** How many IPs are scanned on each side of a planned or known address range. */
     private static final int CLAIM_MARGIN = 16;
-    /** The limit per claim, so that a large DHCP range does not flood the LAN with probes. */
+    /**
+     * The maximum number of IPs scanned within one range, so that a large DHCP range does not flood the LAN with
+     * probes.
+     */
     private static final int MAX_PER_CLAIM = 256;
 
     private NetworkScanTargets() {}

@@ -25,8 +25,8 @@ public sealed interface DnsProvider {
     String storedSettings();
 
     /**
-     * Describes a provider whose only setting is an API token. The plan parser, the ClusterIssuer and the wizard need
-     * nothing else, once the description is listed in {@link TokenProviders#ALL}.
+     * Describes a provider whose only setting is an API token. Once it is listed in {@link TokenDnsProviders#ALL}, the
+     * plan parser, the ClusterIssuer manifest and the wizard support the provider without further code.
      */
     non-sealed interface TokenProvider extends DnsProvider {
         /** Returns the key under which the Kubernetes Secret stores the token. */

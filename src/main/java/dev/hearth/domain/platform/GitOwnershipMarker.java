@@ -31,8 +31,9 @@ public final class GitOwnershipMarker {
     }
 
     /**
-     * Returns the cluster that owns the branch if it is not the given one. A marker without a name counts as this
-     * cluster's, because a cluster that already syncs from the branch must not lose it after a Hearth upgrade.
+     * Returns the cluster that owns the branch, or empty if that is the given cluster. An older marker file without a
+     * cluster name counts as the given cluster's, so that a cluster that already syncs from the branch keeps it after a
+     * Hearth upgrade.
      */
     public static Optional<String> findOtherOwner(Map<String, String> files, String cluster) {
         return findOwner(files).filter(name -> !name.equals(cluster));

@@ -48,7 +48,7 @@ public sealed interface GitTarget {
         private String urlPart(int urlGroup, int scpGroup, String defaultValue) {
             Matcher matcher = URL_PATTERN.matcher(url);
             if (!matcher.matches()) {
-                throw new IllegalArgumentException("no address of a repository: " + url);
+                throw new IllegalArgumentException("invalid Git repository URL: " + url);
             }
             String value = matcher.group(2) != null ? matcher.group(urlGroup) : matcher.group(scpGroup);
             return value == null ? defaultValue : value;

@@ -7,7 +7,7 @@ import java.util.List;
  * The validated settings of the components installed on top of the control plane.
  *
  * @param domain the base domain of all published services, such as {@code home.example.com}; never a top-level domain
- * @param services external services that Traefik publishes
+ * @param services services outside the cluster that Traefik publishes as a reverse proxy
  * @param highAvailability whether to use Argo CD's HA manifests; a new cluster needs at least
  *     {@link ReplicaIncrease#MIN_NODES} nodes for them
  */
@@ -15,7 +15,7 @@ public record PlatformSpec(
         String domain,
         CertificateSource certificates,
         GitTarget git,
-        RecoverySpec recovery,
+        RecoveryKitSpec recovery,
         List<ExternalServiceSpec> services,
         boolean highAvailability) {
     /** The domain reserved for home networks (RFC 8375). No registrar sells names under it. */

@@ -30,7 +30,7 @@ public record ReplicaIncrease(Target target, List<LineEdit> lines) {
     private static final Pattern SETTING_NAME =
             Pattern.compile("(?m)^ +name: *[\"']?default-replica-count[\"']? *(#.*)?$");
     private static final Pattern VALUE = Pattern.compile("(value: *[\"']?)2([\"']? *(#.*)?)");
-    /** Matches values of the Longhorn chart. No other chart uses these names. */
+    /** Matches the replica count settings of the Longhorn Helm chart. No other chart uses these names. */
     private static final Pattern REPLICAS =
             Pattern.compile("( *(?:defaultReplicaCount|defaultClassReplicaCount): *[\"']?)2([\"']? *(#.*)?)");
 

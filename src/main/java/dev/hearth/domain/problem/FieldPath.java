@@ -9,7 +9,7 @@ package dev.hearth.domain.problem;
 public record FieldPath(String path) {
     public FieldPath {
         if (path.isBlank()) {
-            throw new IllegalArgumentException("a field has a path");
+            throw new IllegalArgumentException("the field path must not be blank");
         }
     }
 

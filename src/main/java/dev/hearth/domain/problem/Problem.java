@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.problem;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error, warning or notice for the user. Its texts (found, required, why, fix) are in the text bundles under
- * {@code problem.<code>.*}, and {@code args} fill their named placeholders. Arguments never contain secrets.
+ * An error, warning or notice for the user. Its texts are in the text bundles under {@code problem.<code>.*}:
+ * {@code found} (what was observed), {@code required} (what is expected), {@code why} and {@code fix}. The {@code args}
+ * fill their named placeholders and never contain secrets.
  *
  * @param field the input field that it refers to, or null
  * @param args placeholder values by name ({@code {found}}, {@code {required}}, {@code {node}} and so on)
@@ -20,7 +21,7 @@ public record Problem(
         Severity severity,
         @Nullable FieldPath field,
         Map<String, String> args,
-        Map<String, Message> messageArgs,
+        Map<String, LocalizableMessage> messageArgs,
         String detail,
         RetryHint retry) {
 
@@ -46,14 +47,14 @@ public record Problem(
     }
 
     public Problem withArg(String name, String value) {
-        return withArg(name, Message.verbatim(value));
+        return withArg(name, LocalizableMessage.verbatim(value));
     }
 
-    public Problem withArg(String name, Message value) {
+    public Problem withArg(String name, LocalizableMessage value) {
         Map<String, String> newArgs = new TreeMap<>(args);
         newArgs.put(name, value.english());
-        Map<String, Message> newMessages = new TreeMap<>(messageArgs);
-        if (value instanceof Message.Verbatim) {
+        Map<String, LocalizableMessage> newMessages = new TreeMap<>(messageArgs);
+        if (value instanceof LocalizableMessage.Verbatim) {
             newMessages.remove(name);
         } else {
             newMessages.put(name, value);
@@ -74,8 +75,8 @@ public record Problem(
     }
 
     /**
-     * Returns a warning instead if the problem is transient. A trial run must not block the user on a failure that a
-     * retry may resolve.
+     * Returns this problem as a warning if it is transient, and unchanged otherwise. A check made ahead of the real run
+     * must not block the user on a failure that a retry may resolve.
      */
     public Problem downgradeIfTransient() {
         return retry == RetryHint.SOON

@@ -5,147 +5,184 @@ import java.util.Locale;
 
 /**
  * All problem types. The texts of each are in the {@code problems} bundle under {@code problem.<id>.*}. A test fails if
- * title, found or fix is missing; required and why are optional. The comment on each constant lists its arguments.
+ * the {@code title}, {@code found} or {@code fix} text is missing; {@code required} and {@code why} are optional.
+ *
+ * <p>The comment on a constant lists the arguments that fill the placeholders of its texts. Constants without a comment
+ * generally take the same arguments as the one above them. "The detail" is {@link Problem#detail()}.
  */
 public enum ProblemCode {
-    // UI startup. Arguments: display; found.
+    // UI startup. NO_DISPLAY has the argument "display" (the display name), and NO_TOOLKIT has "found" (the JavaFX
+    // error).
     NO_DISPLAY,
     NO_TOOLKIT,
 
     // Drafts and plan files. Each problem is attached to its field.
-    /** field */
+    /** Arguments: {@code field} (the name of the empty field). */
     FIELD_EMPTY,
-    /** found, required */
+    /** Arguments: {@code found} (the entered value), {@code required} (the expected format). */
     FIELD_INVALID,
-    /** found, suggestion */
+    /** Arguments: {@code found} (the entered subnet), {@code suggestion} (the subnet without host bits). */
     SUBNET_HOST_BITS,
-    /** found */
+    /** Arguments: {@code found} (the entered value). */
     SUBNET_SIZE,
     SUBNET_PUBLIC,
     MIRROR_UNPROTECTED,
-    /** code (id of a ConflictCode), owner (the owner of the field), other, addresses */
+    /**
+     * Arguments: {@code code} (the id of an address conflict type), {@code owner} (what uses the address in this
+     * field), {@code other} (what it conflicts with), {@code addresses} (the addresses in conflict).
+     */
     ADDRESS_CONFLICT,
-    /** found, other */
+    /** Arguments: {@code found} (the duplicate name or host), {@code other} (the other node that has it). */
     NODE_NAME_TWICE,
     NODE_HOST_TWICE,
-    /** servers, tolerated, majority */
+    /**
+     * Arguments: {@code servers} (their number), {@code tolerated} (the number of tolerated failures), {@code majority}
+     * (the number needed for quorum).
+     */
     NO_SERVER,
     FEW_SERVERS,
     MANY_SERVERS,
     EVEN_SERVERS,
-    /** nodes */
+    /** Arguments: {@code nodes} (their number; for RESTART_UNCONFIRMED, the nodes that would be rebooted). */
     HIGH_AVAILABILITY_NODES,
     RESTART_UNCONFIRMED,
     CHECKS_OPEN,
-    /** found */
+    /** Arguments: {@code found} (the name or IP address of the service). */
     SERVICE_NAME_TAKEN,
     SERVICE_ADDRESS_OURS,
-    /** found, allowed, suggestion, line, column */
+    /**
+     * Arguments: {@code found} (the unknown key), {@code allowed} (the valid keys), {@code suggestion} (the closest
+     * valid key), {@code line}, {@code column}.
+     */
     KEY_UNKNOWN,
-    /** found, required, line, column */
+    /**
+     * Arguments: {@code found} (the actual YAML type), {@code required} (the expected type), {@code line},
+     * {@code column}.
+     */
     TYPE_WRONG,
-    /** file, found, place (file:line:column, as far as known), line, column */
+    /**
+     * Arguments: {@code file}, {@code found} (the error), {@code place} (file:line:column, as far as known),
+     * {@code line}, {@code column}.
+     */
     PLAN_FILE_UNREADABLE,
-    /** file, place, line, column; never the content at that position */
+    /**
+     * Arguments: {@code file}, {@code place} (file:line:column), {@code line}, {@code column}. The content at that
+     * position is never included.
+     */
     SECRETS_FILE_UNREADABLE,
-    /** file, found, required */
+    /** Arguments: {@code file}, {@code found} (its permissions), {@code required} (the expected permissions). */
     SECRETS_FILE_EXPOSED,
     /** Problems with the operating system's keychain. */
     KEYCHAIN_MISSING,
     KEYCHAIN_SILENT,
 
-    // SSH. All have a node or host argument.
-    /** host, port */
+    // SSH. All have a "node" or "host" argument.
+    /** Arguments: {@code host}, {@code port}. */
     SSH_UNREACHABLE,
     SSH_REFUSED,
-    /** host */
+    /** Arguments: {@code host}. */
     SSH_NAME_UNKNOWN,
-    /** host, port, found */
+    /** Arguments: {@code host}, {@code port}, {@code found} (the response of the service). */
     SSH_NOT_SSH,
-    /** host, fingerprint, type */
+    /** Arguments: {@code host}, {@code fingerprint}, {@code type} (the key type). */
     SSH_HOST_KEY_UNKNOWN,
-    /** host, pinned, found, file (that contains the pinned key) */
+    /**
+     * Arguments: {@code host}, {@code pinned} (the trusted fingerprint), {@code found} (the presented fingerprint),
+     * {@code file} (the file that contains the pinned key).
+     */
     SSH_HOST_KEY_CHANGED,
-    /** host, user, tried, offered */
+    /**
+     * Arguments: {@code host}, {@code user}, {@code tried} (the authentication method used), {@code offered} (the
+     * methods that the server accepts).
+     */
     SSH_AUTH_FAILED,
-    /** path */
+    /** Arguments: {@code path} (of the configuration or key file). */
     SSH_CONFIG_UNREADABLE,
     SSH_KEY_UNREADABLE,
     SSH_PASSPHRASE_MISSING,
     SSH_PASSPHRASE_WRONG,
-    /** path, found (permissions as ls shows them) */
+    /** Arguments: {@code path} (of the key file), {@code found} (its permissions, as ls shows them). */
     SSH_KEY_EXPOSED,
     SSH_AGENT_MISSING,
-    /** agent */
+    /** Arguments: {@code agent} (the name of the SSH agent). */
     SSH_AGENT_EMPTY,
-    /** host, user, keys */
+    /** Arguments: {@code host}, {@code user}, {@code keys} (the number of keys in the agent). */
     SSH_TOO_MANY_KEYS,
-    /** host, kind, offered */
+    /** Arguments: {@code host}, {@code kind} (the type of algorithm), {@code offered} (the server's algorithms). */
     SSH_NO_COMMON_ALGORITHM,
-    /** host, port, jump */
+    /** Arguments: {@code host}, {@code port}, {@code jump} (the jump host). */
     SSH_JUMP_REFUSED,
-    /** host, user */
+    /** Arguments: {@code host}, {@code user}. */
     SSH_CHANNEL_REFUSED,
     SSH_NO_SHELL,
     SSH_PASSWORD_MISSING,
-    /** host */
+    /** Arguments: {@code host}. */
     SSH_CONNECTION_LOST,
-    /** host, command, seconds */
+    /** Arguments: {@code host}, {@code command}, {@code seconds} (the timeout). */
     COMMAND_TIMEOUT,
-    /** host, command, code */
+    /** Arguments: {@code host}, {@code command}, {@code code} (the exit code). */
     COMMAND_FAILED,
-    /** host, user */
+    /** Arguments: {@code host}, {@code user}. */
     SUDO_PASSWORD_WRONG,
     SUDO_PASSWORD_MISSING,
     SUDO_NOT_ALLOWED,
     SUDO_NEEDS_TERMINAL,
     SUDO_MISSING,
-    /** host, path */
+    /** Arguments: {@code host}, {@code path} (of the uploaded file). */
     UPLOAD_CORRUPT,
-    /** path */
+    /** Arguments: {@code path} (of the local file). */
     UPLOAD_SOURCE_UNREADABLE,
     UPLOAD_SOURCE_DAMAGED,
-    /** host, path, needed, free */
+    /**
+     * Arguments: {@code host}, {@code path}, {@code needed} (the required disk space), {@code free} (the available disk
+     * space).
+     */
     DISK_FULL,
-    /** host, command; the command's output is in the detail */
+    /** Arguments: {@code host}, {@code command}. The command's output is in the detail. */
     NODE_DISK_FULL,
 
-    // Nodes. All have a node argument.
-    /** node, found */
+    // Nodes. All have a "node" argument.
+    /** Arguments: {@code node}, {@code found} (the output that cannot be parsed). */
     SURVEY_UNREADABLE,
-    /** node, address, found */
+    /** Arguments: {@code node}, {@code address} (the planned IP), {@code found} (the node's actual IPs). */
     NODE_ADDRESS_MISSING,
-    /** node, found */
+    /** Arguments: {@code node}, {@code found} (the existing k3s installation, or the cluster CA of each server). */
     NODE_FOREIGN_K3S,
     SERVER_BEGAN_ANEW,
-    /** found (which servers belong to which cluster) */
+    /** Arguments: {@code found} (which servers belong to which cluster). */
     SERVERS_DIVIDED,
-    /** node, found. These concern adopted nodes, which Hearth does not change. */
+    /**
+     * These problems concern adopted nodes, where Hearth did not install k3s and makes no changes. Arguments:
+     * {@code node}, {@code found} (its status or k3s installation).
+     */
     ADOPTED_NODE_AWAY,
     ADOPTED_NODE_STAYS,
-    /** node, found, required */
+    /** Arguments: {@code node}, {@code found} (the actual value), {@code required} (the planned value). */
     ADOPTED_OTHER_VERSION,
     ADOPT_OTHER_NAME,
     NODE_CHANGED,
     SERVERS_MOVED,
-    /** host, found */
+    /** Arguments: {@code host}, {@code found} (what was found on the host). */
     ADOPT_NO_SERVER,
-    /** node, address (the node's own IP, which is also the API address) */
+    /** Arguments: {@code node}, {@code address} (the node's own IP, which is also the API address). */
     ADOPT_NO_VIP,
     API_AT_NODE,
     API_NODE_SILENT,
     DRILL_NO_VIP,
-    /** node */
+    /** Arguments: {@code node}. */
     ADOPT_NO_ETCD,
-    /** path */
+    /** Arguments: {@code path}. */
     FILE_EXISTS,
-    /** nodes */
+    /** Arguments: {@code nodes} (the names of the affected nodes). */
     EXPORT_ADOPTED,
     EXPORT_MENDS,
     ADOPTED_UNSAID,
-    /** file, found */
+    /** Arguments: {@code file} (the kubeconfig), {@code found} (why it cannot be used). */
     ADOPT_KUBECONFIG,
-    /** node, path */
+    /**
+     * Arguments: {@code node}, {@code path} (of the file). The K3S problems that follow have the k3s error in the
+     * detail instead of a path.
+     */
     NODE_FILE_FOREIGN,
     K3S_NO_MEMORY_CGROUP,
     K3S_NO_KMSG,
@@ -161,43 +198,54 @@ public enum ProblemCode {
     K3S_PORT_TAKEN,
     K3S_DISK_FULL,
     K3S_FILE_SYSTEM,
-    /** node, place (file and line, or unit), found. A setting not made by Hearth conflicts with the plan. */
+    /**
+     * A k3s setting that Hearth did not make conflicts with the plan. Arguments: {@code node}, {@code place} (the file
+     * and line, or the systemd unit), {@code found} (the setting).
+     */
     K3S_SETTING_FOREIGN,
     /**
-     * place (file and node), until. An internal k3s certificate has expired, so the cluster rejects clients that
-     * present it.
+     * An internal k3s certificate has expired, so the cluster rejects clients that present it. Arguments: {@code place}
+     * (the file and node), {@code until} (the expiry date).
      */
     K3S_CERTIFICATE_ENDED,
-    /** node, others (members that are down), members, majority */
+    /**
+     * Arguments: {@code node}, {@code others} (the etcd members that are down), {@code members} (their total number),
+     * {@code majority} (the number needed for quorum).
+     */
     RESTART_LOSES_QUORUM,
     /**
-     * CLUSTER_NOT_BEGUN: nodes (the planned servers, none of which runs a cluster). QUORUM_LOST: nodes (the missing
-     * servers), up, servers, majority.
+     * Arguments: {@code nodes} (the planned servers, none of which runs a cluster). QUORUM_LOST has {@code nodes} (the
+     * missing servers), {@code up} (the number of running servers), {@code servers} (the total) and {@code majority}
+     * (the number needed for quorum).
      */
     CLUSTER_NOT_BEGUN,
     QUORUM_LOST,
-    /** name, found (some existing snapshots); nodes (servers that could not be queried) */
+    /**
+     * Arguments: {@code name} (of the snapshot), {@code found} (some existing snapshots). SNAPSHOT_SERVERS_AWAY has
+     * {@code nodes} (the servers that could not be queried).
+     */
     SNAPSHOT_NOT_FOUND,
     SNAPSHOT_SERVERS_AWAY,
-    /** node, name (of the snapshot) */
+    /** Arguments: {@code node}, {@code name} (of the snapshot). */
     SNAPSHOT_REFUSED,
     RESTORE_UNFINISHED,
-    /** node, found, required (k3s versions) */
+    /** Arguments: {@code node}, {@code found} (the running k3s version), {@code required} (the planned version). */
     K3S_OTHER_MINOR,
     K3S_DOWNGRADE,
-    /** vip, mac */
+    /** Arguments: {@code vip}, {@code mac} (the MAC address of the device that uses the VIP). */
     VIP_TAKEN,
-    /** address, mac */
+    /** Arguments: {@code address} (the ingress IP), {@code mac} (the MAC address of the device that uses it). */
     POOL_ADDRESS_TAKEN,
     /** The first server cannot be probed, and no other planned server runs the cluster. */
     CLUSTER_NOT_FOUND,
-    /** vip, found */
+    /** Arguments: {@code vip}, {@code found} (the CA that is presented at the VIP). */
     VIP_OTHER_CERTIFICATE,
-    /** object */
+    /** Arguments: {@code object} (the Kubernetes object). */
     OBJECT_FOREIGN,
     AUTHORITY_ABSENT,
 
-    // Preflight. All have the arguments node, found and required.
+    // Preflight checks. All have the arguments "node", "found" (the observed value) and "required" (the expected
+    // value).
     PREFLIGHT_ADDRESS,
     PREFLIGHT_ADDRESS_DYNAMIC,
     PREFLIGHT_ADDRESS_IN_DHCP,
@@ -272,191 +320,232 @@ public enum ProblemCode {
     PREFLIGHT_WIFI,
 
     // Downloads.
-    /** url */
+    /** Arguments: {@code url}. */
     DOWNLOAD_FAILED,
-    /** url, found, required */
+    /** Arguments: {@code url}, {@code found} (the actual checksum), {@code required} (the expected checksum). */
     DOWNLOAD_CORRUPT,
-    /** url, found */
+    /** Arguments: {@code url}, {@code found} (what the server returned instead of the file). */
     DOWNLOAD_NOT_A_FILE,
-    /** url, checksums */
+    /** Arguments: {@code url}, {@code checksums} (the checksum file that does not list it). */
     CHECKSUM_MISSING,
-    /** source */
+    /** Arguments: {@code source} (the path or URL of the releases.yaml). */
     RELEASES_UNREADABLE,
-    /** mirror */
+    /** Arguments: {@code mirror} (its URL or folder). */
     MIRROR_UNREACHABLE,
-    /** arch, component */
+    /** Arguments: {@code arch} (the CPU architecture), {@code component}. */
     ARCH_NOT_OFFERED,
 
     // The Kubernetes API.
-    /** address */
+    /** Arguments: {@code address} (of the API server). */
     API_UNREACHABLE,
     API_CERTIFICATE,
     API_CERTIFICATE_TIME,
-    /** address, object */
+    /** Arguments: {@code address} (of the API server), {@code object} (the Kubernetes object). */
     API_FORBIDDEN,
     API_REJECTED,
-    /** object, owner */
+    /** Arguments: {@code object} (the Kubernetes object), {@code owner} (the conflicting field manager). */
     API_CONFLICT,
-    /** address, object; the API server's message is in the detail */
+    /**
+     * Arguments: {@code address} (of the API server), {@code object} (the Kubernetes object). The API server's message
+     * is in the detail.
+     */
     WEBHOOK_SILENT,
-    /** image, node; containerd's message is in the detail */
+    /** Arguments: {@code image}, {@code node}. The message from containerd is in the detail. */
     IMAGE_RATE_LIMITED,
     IMAGE_MISSING,
     IMAGE_UNREACHABLE,
     IMAGE_FAILED,
-    /** pod, namespace, name, container, reason, restarts */
+    /**
+     * Arguments: {@code pod} (for display), {@code namespace}, {@code name} (of the pod), {@code container},
+     * {@code reason} (why it terminated), {@code restarts} (their number).
+     */
     POD_CRASHES,
-    /** node, pressure (the kubelet's condition name) */
+    /** Arguments: {@code node}, {@code pressure} (the node condition, such as DiskPressure). */
     NODE_PRESSURE,
-    /** pod; the scheduler's message is in the detail */
+    /** Arguments: {@code pod}. The scheduler's message is in the detail. */
     POD_UNSCHEDULABLE,
-    /** pod, node; the kubelet's message is in the detail */
+    /** Arguments: {@code pod}, {@code node}. The kubelet's message is in the detail. */
     POD_SANDBOX,
-    /** file, url */
+    /** Arguments: {@code file} (the name of the manifest), {@code url} (where it was downloaded from). */
     MANIFEST_UNREADABLE,
-    /** address, found */
+    /** Arguments: {@code address}, {@code found} (the response). */
     API_NOT_KUBERNETES,
-    /** file */
+    /** Arguments: {@code file}. */
     KUBECONFIG_UNREADABLE,
 
-    // DNS provider APIs. The provider argument is its name, and page is the URL where credentials are created.
-    /** provider */
+    // DNS provider APIs. The "provider" argument is the provider's name, and "page" is the URL where credentials are
+    // created.
+    /** Arguments: {@code provider}. */
     DNS_CREDENTIAL_MISSING,
-    /** provider, page */
+    /** Arguments: {@code provider}, {@code page}. */
     DNS_CREDENTIAL_SHAPE,
-    /** provider, credential (its public part or type), page */
+    /** Arguments: {@code provider}, {@code credential} (its public ID or its type), {@code page}. */
     DNS_CREDENTIAL_UNKNOWN,
-    /** provider, credential, page */
+    /** Arguments: {@code provider}, {@code credential} (the access key ID), {@code page}. */
     DNS_SECRET_WRONG,
-    /** provider, permission (in the provider's terms), page */
+    /**
+     * Arguments: {@code provider}, {@code permission} (the missing permission, in the provider's terms), {@code page}.
+     */
     DNS_CREDENTIAL_FORBIDDEN,
-    /** provider, found (the local time), required (the provider's time) */
+    /** Arguments: {@code provider}, {@code found} (the local time), {@code required} (the provider's time). */
     DNS_CLOCK,
-    /** provider, seconds */
+    /** Arguments: {@code provider}, {@code seconds} (how long to wait). */
     DNS_THROTTLED,
-    /** server */
+    /** Arguments: {@code server} (the API or name server). */
     DNS_UNREACHABLE,
     DNS_TLS,
-    /** provider, name */
+    /** Arguments: {@code provider}, {@code name} (the DNS name). */
     DNS_REJECTED,
-    /** provider, domain, zones, page */
+    /**
+     * Arguments: {@code provider}, {@code domain}, {@code zones} (the zones that the credential can access),
+     * {@code page}.
+     */
     DNS_ZONE_MISSING,
-    // DNS updates by RFC 2136. The server argument is the primary server.
-    /** key, algorithm */
+    // DNS updates by RFC 2136. The "server" argument is the primary name server.
+    /** Arguments: {@code key} (the TSIG key name), {@code algorithm}. */
     DNS_TSIG_SHAPE,
-    /** server, key */
+    /** Arguments: {@code server}, {@code key} (the TSIG key name). */
     DNS_TSIG_KEY_UNKNOWN,
-    /** server, key, algorithm */
+    /** Arguments: {@code server}, {@code key} (the TSIG key name), {@code algorithm}. */
     DNS_TSIG_SECRET_WRONG,
-    /** server, key, name */
+    /** Arguments: {@code server}, {@code key} (the TSIG key name), {@code name} (the record to update). */
     DNS_TSIG_REFUSED,
     // Public DNS resolution.
-    /** zone, found (the closest delegated parent zone) */
+    /** Arguments: {@code zone}, {@code found} (the closest delegated parent zone). */
     DNS_NOT_DELEGATED,
-    /** name, servers (that do not return the record), seen, seconds */
+    /**
+     * Arguments: {@code name} (of the TXT record), {@code servers} (those that do not return it), {@code seen} (those
+     * that do), {@code seconds} (the time waited).
+     */
     DNS_NOT_SEEN,
-    /** name, found (answer of the local resolver), required (answer of the authoritative servers) */
+    /**
+     * Arguments: {@code name}, {@code found} (the answer of the local resolver), {@code required} (the answer of the
+     * authoritative servers).
+     */
     DNS_SPLIT_HORIZON,
-    /** domain, authority, found */
+    /** Arguments: {@code domain}, {@code authority} (the CA), {@code found} (the result of the CAA check). */
     DNS_CAA_FORBIDS,
 
-    // Certificates. The server argument is the ACME directory.
-    /** server, domain, until (when the server accepts new orders, as it states it; - if it does not) */
+    // Certificates. The "server" argument is the ACME directory.
+    /**
+     * Arguments: {@code server}, {@code domain}, {@code until} (when the server says that it accepts new orders, or a
+     * hyphen if it does not say).
+     */
     ACME_RATE_LIMITED,
-    /** server, email */
+    /** Arguments: {@code server}, {@code email}. */
     ACME_EMAIL,
-    /** server */
+    /** Arguments: {@code server}. */
     ACME_ACCOUNT,
     ACME_TLS,
     ACME_UNREACHABLE,
-    /** server, object; the ACME server's message is in the detail */
+    /**
+     * Arguments: {@code server}, {@code object} (the Kubernetes object whose order failed). The ACME server's message
+     * is in the detail.
+     */
     ACME_REFUSED,
-    /** object, key */
+    /** Arguments: {@code object} (the Secret), {@code key} (the missing key in it). */
     CERTIFICATE_CREDENTIAL_ABSENT,
-    /** provider */
+    /** Arguments: {@code provider} (the DNS provider). */
     CERTIFICATE_CLOCK,
 
-    // Git. The url argument is the repository, and host is its server.
-    /** host */
+    // Git. The "url" argument is the repository URL, and "host" is its server.
+    /** Arguments: {@code host}. */
     GIT_UNREACHABLE,
-    /** host, url */
+    /** Arguments: {@code host}, {@code url}. */
     GIT_CERTIFICATE,
-    /** host, fingerprint */
+    /** Arguments: {@code host}, {@code fingerprint}. */
     GIT_HOST_KEY_UNKNOWN,
-    /** host, pinned, found */
+    /** Arguments: {@code host}, {@code pinned} (the trusted fingerprint), {@code found} (the presented fingerprint). */
     GIT_HOST_KEY_CHANGED,
-    /** host, url, credential (path of the key, or the user) */
+    /** Arguments: {@code host}, {@code url}, {@code credential} (the path of the SSH key, or the user name). */
     GIT_REFUSED,
-    /** url, user */
+    /** Arguments: {@code url}, {@code user}. */
     GIT_TOKEN_MISSING,
-    /** url; code is "moved" if the host redirects to another URL */
+    /** Arguments: {@code url}, {@code code} ("moved" if the host redirects to another URL). */
     GIT_MISSING,
-    /** url, branch */
+    /** Arguments: {@code url}, {@code branch}. */
     GIT_READ_ONLY,
-    /** url, branch. The branch received another push in the meantime. */
+    /** The branch received another push in the meantime. Arguments: {@code url}, {@code branch}. */
     GIT_MOVED,
-    /** url, branch, found (existing files), kept (the branch that contains Hearth's files) */
+    /**
+     * Arguments: {@code url}, {@code branch}, {@code found} (the existing files), {@code kept} (the branch that
+     * contains Hearth's files).
+     */
     GIT_NOT_EMPTY,
-    /** branch, found (files or branches not created by Hearth), own (a branch that Hearth may use) */
+    /**
+     * Arguments: {@code branch}, {@code found} (files or branches not created by Hearth), {@code own} (a branch that
+     * Hearth may use).
+     */
     GIT_FOREIGN,
-    /** path */
+    /** Arguments: {@code path} (of the local repository). */
     GIT_FOLDER,
 
     // Argo CD.
-    /** objects (that Argo CD would change) */
+    /** Arguments: {@code objects} (the resources that Argo CD would change). */
     ARGO_OUT_OF_SYNC,
-    /** application; Argo CD's message is in the detail */
+    /** Arguments: {@code application} (the Argo CD Application). Argo CD's message is in the detail. */
     ARGO_CANNOT_COMPARE,
-    /** pods (that were restarted) */
+    /** Arguments: {@code pods} (those that were restarted). */
     ARGO_RESTARTED,
     // The recovery kit passphrase.
-    /** found (the passphrase strength) */
+    /** Arguments: {@code found} (the passphrase strength). */
     PASSPHRASE_WEAK,
-    /** The confirmation does not match. */
+    /** The passphrase and its confirmation differ. */
     PASSPHRASE_DIFFERS,
 
     // Local storage.
-    /** path */
+    /** Arguments: {@code path}. */
     STORE_UNWRITABLE,
     STORE_MISSING,
-    /** path; the position is in the detail */
+    /** Arguments: {@code path}. The position of the error is in the detail. */
     PREFERENCES_UNREADABLE,
-    /** path, kept */
+    /** Arguments: {@code path}, {@code kept} (where the corrupt file was moved). */
     STORE_CORRUPT,
-    /** path, found, required */
+    /**
+     * Arguments: {@code path}, {@code found} (the file's schema version), {@code required} (the highest supported
+     * version).
+     */
     STORE_NEWER,
-    /** found, kept (the name under which it is stored for now) */
+    /**
+     * Arguments: {@code found} (the requested name), {@code kept} (the name under which the draft is stored for now).
+     */
     STORE_NAME_TAKEN,
-    /** found. STORE_CHANGED means that the CLI or another window also changed the plan. */
+    /**
+     * Arguments: {@code found} (the cluster name). STORE_CHANGED means that the CLI or another window also changed the
+     * plan.
+     */
     CLUSTER_ALREADY_HERE,
     STORE_CHANGED,
-    /** found, kept (the existing name) */
+    /** Arguments: {@code found} (the requested name), {@code kept} (the existing name). */
     CLUSTER_NAME_FIXED,
     /**
-     * host, owner, since (ISO 8601), seconds (since the last heartbeat), path. Another Hearth instance is changing this
-     * cluster.
+     * Another Hearth instance is changing this cluster. Arguments: {@code host}, {@code owner} (of the lock),
+     * {@code since} (when it was acquired, in ISO 8601), {@code seconds} (since the last heartbeat), {@code path} (of
+     * the lock file).
      */
     CLUSTER_BUSY,
     CLUSTER_LOCK_STALE,
-    /** host */
+    /** Arguments: {@code host} (the server whose lock was lost). */
     CLUSTER_TAKEN_OVER,
-    /** node, host, path (of the stored kubeconfig) */
+    /** Arguments: {@code node}, {@code host}, {@code path} (of the stored kubeconfig). */
     CLUSTER_IS_ANOTHER,
-    /** path. The run stops, because Hearth makes no change that it cannot record. */
+    /**
+     * The run stops, because Hearth makes no change that it cannot record. Arguments: {@code path} (of the journal).
+     */
     JOURNAL_UNWRITABLE,
-    /** path */
+    /** Arguments: {@code path} (of the journal). */
     JOURNAL_UNREADABLE,
-    /** path. Another run is writing to this journal. */
+    /** Another run is writing to this journal. Arguments: {@code path} (of the journal). */
     JOURNAL_BUSY,
 
     // Sealing keys and the recovery kit.
-    /** object */
+    /** Arguments: {@code object} (the Secret that should contain the key). */
     SEALING_KEY_UNREADABLE,
-    /** name (of the cluster) */
+    /** Arguments: {@code name} (of the cluster). */
     SEALING_KEY_UNPLANNED,
-    /** path, name (of the secret) */
+    /** Arguments: {@code path} (of the recovery kit), {@code name} (of the passphrase in the secrets file). */
     KIT_PASSPHRASE_MISSING,
-    /** path */
+    /** Arguments: {@code path} (of the recovery kit). */
     SEALING_KEY_LOST,
     KIT_MISSING,
     KIT_OF_OTHER_CLUSTER,
@@ -466,57 +555,78 @@ public enum ProblemCode {
     KIT_UNWRITABLE,
     KIT_FILE_MISSING,
     KIT_WITHOUT_PLAN,
-    /** found (the kit's path) */
+    /** Arguments: {@code found} (the path of the recovery kit). */
     KIT_KEPT_NOWHERE,
-    /** path, found (what is missing or outdated in the kit) */
+    /** Arguments: {@code path} (of the recovery kit), {@code found} (what is missing or outdated in it). */
     KIT_STALE,
 
     // Node removal and failover tests.
-    /** found, nodes */
+    /**
+     * Arguments: {@code found} (the requested node, or the nodes in the cluster), {@code nodes} (the nodes in the
+     * plan).
+     */
     NODE_NOT_IN_PLAN,
     NODES_OUTSIDE_PLAN,
-    /** found (the entered text), required */
+    /** Arguments: {@code found} (the entered text), {@code required} (the name to enter). */
     CONFIRMATION_MISSING,
-    /** found (the error in the command line) */
+    /** Arguments: {@code found} (the error in the command line). */
     COMMAND_NOT_UNDERSTOOD,
-    /** node */
+    /** Arguments: {@code node}. */
     LAST_SERVER,
-    /** node, members, up (among the remaining members), majority (of the remaining members) */
+    /**
+     * Arguments: {@code node}, {@code members} (the number of remaining etcd members), {@code up} (how many of them are
+     * healthy), {@code majority} (how many of them quorum needs).
+     */
     REMOVAL_LOSES_QUORUM,
-    /** node, before, after (the number of tolerated server failures) */
+    /**
+     * Arguments: {@code node}, {@code before} (the number of tolerated server failures now), {@code after} (the number
+     * after the removal).
+     */
     REMOVAL_WORSENS_QUORUM,
     /**
-     * node, volumes (their paths are in the detail). The volumes are on a disk that will be wiped or is unreachable.
+     * The persistent volumes are on a disk that will be wiped or is unreachable. Arguments: {@code node},
+     * {@code volumes}. Their paths are in the detail.
      */
     REMOVAL_DELETES_VOLUMES,
     REMOVAL_LOSES_VOLUMES,
-    /** node, host. The Node is Ready but not reachable over SSH. */
+    /** The Node is Ready but not reachable over SSH. Arguments: {@code node}, {@code host}. */
     LEAVING_NODE_UNREACHED,
-    /** nodes. None of these servers is both reachable and running the cluster. */
+    /** No server is both reachable and running the cluster. Arguments: {@code nodes} (the planned servers). */
     CLUSTER_NOT_REACHED,
-    /** pod; the API server's message is in the detail */
+    /** Arguments: {@code pod}. The API server's message is in the detail. */
     EVICTION_BLOCKED,
-    /** node, found */
+    /** Arguments: {@code node}, {@code found} (what is still present on it). */
     NODE_LEFTOVERS,
-    /** servers */
+    /** Arguments: {@code servers} (their number). */
     DRILL_ONE_SERVER,
-    /** vip, seconds */
+    /** Arguments: {@code vip}, {@code seconds} (how long it was unreachable). */
     DRILL_VIP_SILENT,
-    /** vip, node; found */
+    /**
+     * Arguments: {@code vip}, {@code node} (the server that kept the VIP). DRILL_NOT_WHOLE has {@code found} (what is
+     * unhealthy).
+     */
     DRILL_NOT_MOVED,
     DRILL_NOT_WHOLE,
-    /** found (changes), nodes */
+    /**
+     * Arguments: {@code found} (the number of pending changes), {@code nodes} (the existing nodes that would change).
+     */
     OTHERS_WOULD_CHANGE,
-    /** rules (their number), nodes, node (the new node) */
+    /**
+     * Arguments: {@code rules} (the number of missing firewall rules), {@code nodes} (the existing nodes that need
+     * them), {@code node} (the new node).
+     */
     OTHERS_LET_IN,
-    /** node, found, required. These prevent a new node from joining. */
+    /**
+     * These problems prevent a new node from joining. Arguments: {@code node}, {@code found} (the observed value),
+     * {@code required} (the expected value).
+     */
     ADD_VIP_UNREACHED,
     ADD_SAN_MISSING,
     ADD_NOT_HEALTHY,
     ADD_NODE_TAKEN,
     ADD_VERSION_SKEW,
     ADD_FLAGS_DIFFER,
-    /** node, found (its conditions). The Node is no longer Ready. */
+    /** The Node is no longer Ready. Arguments: {@code node}, {@code found} (its conditions). */
     NODE_AWAY,
 
     // Health checks.
@@ -548,24 +658,36 @@ public enum ProblemCode {
     APPLICATION_SYNC_FAILED,
 
     // Remediations.
-    /** node, found */
+    /**
+     * Arguments: {@code node}, {@code found} (the observation that prevents or defeats the fix; for MEND_NOT_BACK, the
+     * minutes waited).
+     */
     MEND_VIP_CONFIGURED,
     MEND_K3S_RUNS,
     MEND_NO_BOOT_FILE,
     MEND_WITHOUT_EFFECT,
     MEND_NOT_BACK,
-    /** node */
+    /** Arguments: {@code node}. */
     MEND_NO_TIME_SERVICE,
     MEND_TIME_UNSYNCED,
 
     // Runs.
-    /** step, polled, answer, limit */
+    /**
+     * Arguments: {@code step}, {@code polled} (what the step waited for), {@code answer} (the last status),
+     * {@code limit} (the timeout).
+     */
     STEP_TIMEOUT,
-    /** step, seconds */
+    /** Arguments: {@code step}, {@code seconds} (how long it kept running after it was cancelled). */
     STEP_STUCK,
-    /** step, code. A bug in Hearth; the same bug always yields the same code. */
+    /**
+     * A bug in Hearth. Arguments: {@code step}, {@code code} (an identifier for bug reports, which is always the same
+     * for the same bug).
+     */
     UNEXPECTED,
-    /** fault, found, path (of the crash report); code is "unsaved" if there is no report */
+    /**
+     * Arguments: {@code fault} (an identifier for bug reports), {@code found} (the error), {@code path} (of the crash
+     * report), {@code code} ("unsaved" if there is no report).
+     */
     HEARTH_FAULT;
 
     /** Returns the id used in text keys and machine-readable output, such as {@code ssh-auth-failed}. */

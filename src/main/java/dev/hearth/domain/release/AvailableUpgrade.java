@@ -27,8 +27,9 @@ public record AvailableUpgrade(Releases current, Releases newest, boolean platfo
 
     /**
      * Returns the k3s release to upgrade to. If the nodes cannot move to the newest release (it has another minor
-     * version, or is older than theirs), they stay on the cluster's own release so that other upgrades can proceed. If
-     * there are no other upgrades, the newest release is returned anyway and rejected later.
+     * version, or is older than theirs), they stay on the cluster's own release so that the other components can be
+     * upgraded. If no other component has an upgrade, the newest release is returned anyway, so that the upgrade fails
+     * with the reason.
      *
      * @param running the k3s versions on the nodes
      */

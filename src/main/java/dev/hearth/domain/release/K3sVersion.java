@@ -32,7 +32,10 @@ public record K3sVersion(int major, int minor, int patch, int build) implements 
         return major == other.major && minor == other.minor;
     }
 
-    /** Compares two version strings in the same way. A string that is not a k3s version matches only itself. */
+    /**
+     * Returns whether two version strings differ at most in patch and build number. A string that is not a k3s version
+     * matches only itself.
+     */
     public static boolean isSameMinor(String first, String other) {
         return first.equals(other)
                 || parse(first)

@@ -20,7 +20,10 @@ public record ReleaseFile(
         return url.contains(urlEncode(version));
     }
 
-    /** Returns the same file of another version, which has no pinned checksum. */
+    /**
+     * Returns the corresponding file of another version. The result has no pinned checksum, because the pin applies
+     * only to this version.
+     */
     ReleaseFile withVersion(String from, String to) {
         return new ReleaseFile(
                 name.replace(from, to),

@@ -43,8 +43,8 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
     }
 
     /**
-     * Returns the components that are newer in the other set, with their versions there. The key for k3s is
-     * {@code k3s}.
+     * Returns the name and version of each component for which {@code other} has a newer version than this set. The key
+     * for k3s is {@code k3s}.
      */
     public SortedMap<String, String> findNewerIn(Releases other) {
         SortedMap<String, String> newer = other.versions();
@@ -124,8 +124,8 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
         }
 
         /**
-         * Returns the release for a node that joins a cluster running the given version. It has the same minor version
-         * if that can be downloaded.
+         * Returns the release for a node that joins a cluster running the given version. That is this release if the
+         * minor versions match. Otherwise it is the running version, provided that its download URLs can be derived.
          */
         public K3s compatibleWith(String running) {
             return K3sVersion.isSameMinor(running, version)

@@ -24,7 +24,9 @@ public final class Secret {
         return new Secret(utf8.clone());
     }
 
-    /** Returns a copy of the bytes for a stream or a library. Do not keep them in a string. */
+    /**
+     * Returns a copy of the bytes, to be passed to a stream or a library. Callers must not keep the bytes in a string.
+     */
     public byte[] reveal() {
         return utf8.clone();
     }

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
  */
 public final class SecretMasker {
     private static final String MASK = "***";
-    /** Shorter lines, like empty ones, occur in every key file and are not masked. */
+    /**
+     * Lines of a multi-line secret that are shorter than this are not masked, because short and empty lines occur in
+     * every key file.
+     */
     private static final int MIN_LINE_LENGTH = 8;
 
     private SecretMasker() {}

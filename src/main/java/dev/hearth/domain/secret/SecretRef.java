@@ -2,14 +2,15 @@
 package dev.hearth.domain.secret;
 
 /**
- * The name of a secret. Drafts and plan files contain only the name; the secret store has the value.
+ * The name under which a secret is stored. Cluster drafts and plan files contain only this name; the value is in the
+ * secret store.
  *
  * @param name kebab-case segments joined by slashes, such as {@code node1/sudo-password} or {@code cluster/token}
  */
 public record SecretRef(String name) {
     public SecretRef {
         if (!name.matches("[a-z0-9][a-z0-9./_-]*")) {
-            throw new IllegalArgumentException("not the name of a secret: " + name);
+            throw new IllegalArgumentException("Invalid secret name: " + name);
         }
     }
 
@@ -31,7 +32,7 @@ public record SecretRef(String name) {
         return new SecretRef("dns/credential");
     }
 
-    /** The token for pushing over HTTPS. */
+    /** The access token for pushing to the Git repository over HTTPS. */
     public static SecretRef gitToken() {
         return new SecretRef("git/token");
     }
@@ -41,7 +42,7 @@ public record SecretRef(String name) {
         return new SecretRef("git/key-passphrase");
     }
 
-    /** The passphrase of the recovery kit. */
+    /** The passphrase of the cluster's recovery kit, the encrypted backup file that holds its keys. */
     public static SecretRef recoveryPassphrase() {
         return new SecretRef("recovery/passphrase");
     }
@@ -52,8 +53,8 @@ public record SecretRef(String name) {
     }
 
     /**
-     * The passphrase of a recovery kit that is being verified. The kit may be an old copy, so this is never used as the
-     * cluster's passphrase and never stored.
+     * The passphrase of a recovery kit that the user asked Hearth to verify. That kit may be an old copy, so this value
+     * is never used as the passphrase of the cluster's current kit and is never stored.
      */
     public static SecretRef checkPassphrase() {
         return new SecretRef("recovery/check-passphrase");

@@ -44,7 +44,8 @@ public final class SshConfig {
         }
 
         /**
-         * Returns the value of a local token, or empty if it is unavailable.
+         * Returns the value of an ssh_config percent token that describes the local system, or empty if the value is
+         * unavailable.
          *
          * @param token {@code u} for the local user name, {@code i} for the user ID, {@code l} for the local host name
          */
@@ -214,7 +215,10 @@ public final class SshConfig {
         }
     }
 
-    /** Adds a block to the enclosing ones. A file included inside a block applies only where that block does. */
+    /**
+     * Returns the enclosing Host and Match blocks plus the given one. The settings of a file that is included inside a
+     * block apply only to hosts that match that block.
+     */
     private static List<SshConfigBlock> nest(List<SshConfigBlock> enclosing, SshConfigBlock block) {
         List<SshConfigBlock> all = new ArrayList<>(enclosing);
         all.add(block);

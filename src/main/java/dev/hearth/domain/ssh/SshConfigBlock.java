@@ -29,7 +29,10 @@ record SshConfigBlock(List<Condition> conditions) {
         return new SshConfigBlock(List.of((alias, host) -> matches(patterns, alias)));
     }
 
-    /** Returns whether all criteria can be evaluated without running ssh, which excludes exec, user and canonical. */
+    /**
+     * Returns whether Hearth can evaluate all criteria of a Match line. It cannot evaluate {@code exec}, {@code user}
+     * and {@code canonical} without running ssh.
+     */
     static boolean canEvaluate(List<String> arguments) {
         return IntStream.range(0, arguments.size())
                 .filter(index -> index % 2 == 0)

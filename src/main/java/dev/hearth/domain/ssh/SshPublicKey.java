@@ -46,7 +46,7 @@ public record SshPublicKey(String type, String base64) {
     public static SshPublicKey of(byte[] blob) {
         int length = blob.length < 4 ? -1 : ((blob[2] & 0xff) << 8) | (blob[3] & 0xff);
         if (length < 1 || blob[0] != 0 || blob[1] != 0 || length > blob.length - 4) {
-            throw new IllegalArgumentException("not a public key");
+            throw new IllegalArgumentException("Invalid SSH public key");
         }
         return new SshPublicKey(
                 new String(blob, 4, length, StandardCharsets.US_ASCII),

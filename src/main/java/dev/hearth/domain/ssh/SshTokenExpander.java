@@ -22,7 +22,7 @@ record SshTokenExpander(SshHost endpoint, String keyAlias, SshConfig.LocalSystem
     private static final Pattern PLACEHOLDER = Pattern.compile("%(.)|\\$\\{(\\w+)}");
     private static final Set<Character> PROXY_JUMP_TOKENS = Set.of('h', 'n', 'p', 'r');
 
-    /** Expands a HostName value, in which only the alias is available. */
+    /** Expands a HostName value. The alias is the only value that its tokens can refer to. */
     static String expandHostName(String value, String alias) {
         return PLACEHOLDER
                 .matcher(value)
@@ -44,8 +44,8 @@ record SshTokenExpander(SshHost endpoint, String keyAlias, SshConfig.LocalSystem
     }
 
     /**
-     * Expands an IdentityFile value. The home directory stays ~ and is resolved where the path is used. Returns empty
-     * if the value refers to an undefined variable.
+     * Expands an IdentityFile value. The home directory is left as {@code ~}, to be resolved by the code that opens the
+     * file. Returns empty if the value refers to an undefined environment variable.
      */
     Optional<String> expandPath(String value) {
         String homePrefix = "~" + localSystem.resolveToken('u').orElse("") + "/";
@@ -93,7 +93,7 @@ record SshTokenExpander(SshHost endpoint, String keyAlias, SshConfig.LocalSystem
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-1", e);
+            throw new IllegalStateException("SHA-1 is not available in this JVM", e);
         }
     }
 }

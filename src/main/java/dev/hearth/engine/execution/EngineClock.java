@@ -4,7 +4,10 @@ package dev.hearth.engine.execution;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The engine's time source. Practice mode speeds it up, and tests control it. */
+/**
+ * The engine's time source. Practice mode, which runs against a simulated homelab, uses an accelerated clock, and tests
+ * use one that they control.
+ */
 public interface EngineClock {
     Instant now();
 

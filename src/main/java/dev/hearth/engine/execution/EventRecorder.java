@@ -4,7 +4,7 @@ package dev.hearth.engine.execution;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.domain.problem.StackTraceFingerprint;
 import dev.hearth.engine.state.JournalEntry;
 import java.util.List;
 import java.util.Map;
@@ -50,14 +50,14 @@ final class EventRecorder {
             return Optional.empty();
         } catch (ProblemException e) {
             journalFailed = true;
-            LOG.error("the journal failed: {}", e.getMessage());
+            LOG.error("Failed to write the journal: {}", e.getMessage());
             return Optional.of(e.problem());
         } catch (RuntimeException | Error e) {
             journalFailed = true;
-            LOG.error("the journal threw", e);
-            return Optional.of(
-                    Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "journal", "code", StackTraceCode.of(e)))
-                            .withDetail(e.toString()));
+            LOG.error("Unexpected exception while writing the journal", e);
+            return Optional.of(Problem.blocking(
+                            ProblemCode.UNEXPECTED, Map.of("step", "journal", "code", StackTraceFingerprint.of(e)))
+                    .withDetail(e.toString()));
         }
     }
 
@@ -65,7 +65,7 @@ final class EventRecorder {
         try {
             listener.accept(entry);
         } catch (RuntimeException | Error e) {
-            LOG.error("a listener threw at entry {} and is dropped", entry.seq(), e);
+            LOG.error("Removing a run listener that threw an exception at journal entry {}", entry.seq(), e);
             listener = dropped -> {};
         }
     }

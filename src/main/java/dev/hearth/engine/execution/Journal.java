@@ -5,7 +5,10 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.JournalEntry;
 import java.util.List;
 
-/** The persistent history of runs. The probes, not the journal, are the source of truth for the current state. */
+/**
+ * The persistent log of the events of all runs. It is only a history: the current state of a cluster is always
+ * determined by probing, never from the journal.
+ */
 public interface Journal {
     /**
      * Appends entries in order. When this method returns they survive a power failure, except for progress entries

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepInfo;
@@ -16,15 +16,15 @@ final class Poller {
     private final StepInfo info;
     private final Duration timeout;
     private final EngineClock clock;
-    private final CoordinatorChannel channel;
+    private final StepEventChannel channel;
     private Duration lastProbeAt;
     private Duration waited = Duration.ZERO;
     private int probeCount;
-    private Message lastStatus = Message.EMPTY;
+    private LocalizableMessage lastStatus = LocalizableMessage.EMPTY;
     private Optional<Problem> lastSuspectedCause = Optional.empty();
     private Duration lastReportAt = Duration.ZERO;
 
-    Poller(StepInfo info, Duration timeout, EngineClock clock, CoordinatorChannel channel) {
+    Poller(StepInfo info, Duration timeout, EngineClock clock, StepEventChannel channel) {
         this.info = info;
         this.timeout = timeout;
         this.clock = clock;
@@ -35,11 +35,12 @@ final class Poller {
     /**
      * Reports the status and sleeps until the next probe is due. Returns false if the timeout has expired.
      *
-     * @param reason the result of the last probe; a leading poll target is removed so that it is not shown twice
+     * @param reason the result of the last probe; if it starts with the name of the polled target, that prefix is
+     *     removed so that the name is not shown twice
      * @param suspectedCause the suspected cause of the delay
      */
-    boolean awaitNextPoll(Message reason, Optional<Problem> suspectedCause) throws InterruptedException {
-        Message status = reason.withoutSubject(info.retryPolicy().pollTarget());
+    boolean awaitNextPoll(LocalizableMessage reason, Optional<Problem> suspectedCause) throws InterruptedException {
+        LocalizableMessage status = reason.withoutSubject(info.retryPolicy().pollTarget());
         probeCount++;
         Duration now = clock.elapsed();
         addWaitTime(now.minus(lastProbeAt));
@@ -69,8 +70,9 @@ final class Poller {
     }
 
     /**
-     * Counts at most one interval plus half the timeout between two probes, because on some systems the clock keeps
-     * running during suspend.
+     * Adds the time since the last probe to the total wait, capped at one poll interval plus half the timeout. On some
+     * systems the clock keeps running while the computer is suspended, and without the cap the step would time out on
+     * wake-up.
      */
     private void addWaitTime(Duration sinceLastProbe) {
         Duration cap = info.retryPolicy().interval().plus(timeout.dividedBy(2));

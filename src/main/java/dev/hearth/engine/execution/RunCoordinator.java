@@ -3,7 +3,7 @@ package dev.hearth.engine.execution;
 
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.domain.problem.StackTraceFingerprint;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepOutputs;
@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The single thread that owns a run's state. It receives events from the steps, folds them into the state, consults the
- * scheduler, and writes everything to the journal in one batch. Only then does it notify listeners, permit steps to
- * apply and start new steps.
+ * The single thread that owns a run's state. It receives events from the steps, applies them to the state, asks the
+ * scheduler what to do next, and writes the resulting entries to the journal in one batch. Only then does it notify
+ * listeners, permit steps to apply and start new steps.
  */
 final class RunCoordinator implements RunHandle, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RunCoordinator.class);
@@ -39,7 +39,7 @@ final class RunCoordinator implements RunHandle, Runnable {
     private final RunEnvironment environment;
     private final RunLimits limits;
     private final SpeculativeProbeScheduler speculativeProbes;
-    private final LinkedBlockingQueue<CoordinatorMessage> inbox = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<RunCoordinatorMessage> inbox = new LinkedBlockingQueue<>();
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile RunState state;
 
@@ -65,13 +65,13 @@ final class RunCoordinator implements RunHandle, Runnable {
                 plan,
                 environment,
                 limits,
-                () -> inbox.add(new CoordinatorMessage.SpeculativeProbeFinished(environment.now())));
+                () -> inbox.add(new RunCoordinatorMessage.SpeculativeProbeFinished(environment.now())));
         this.state = RunState.of(plan);
     }
 
     @Override
     public void cancel(RunEvent.CancelMode cancelMode) {
-        inbox.add(new CoordinatorMessage.CancelRequest(environment.now(), cancelMode));
+        inbox.add(new RunCoordinatorMessage.CancelRequest(environment.now(), cancelMode));
     }
 
     @Override
@@ -109,7 +109,7 @@ final class RunCoordinator implements RunHandle, Runnable {
     }
 
     private void processInbox() throws InterruptedException {
-        CoordinatorMessage first = stopDeadlineNanos == null
+        RunCoordinatorMessage first = stopDeadlineNanos == null
                 ? inbox.take()
                 : inbox.poll(Math.max(0, stopDeadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         if (first == null) {
@@ -117,15 +117,15 @@ final class RunCoordinator implements RunHandle, Runnable {
             return;
         }
         handle(first);
-        List<CoordinatorMessage> remaining = new ArrayList<>();
+        List<RunCoordinatorMessage> remaining = new ArrayList<>();
         inbox.drainTo(remaining);
         remaining.forEach(this::handle);
     }
 
-    private void handle(CoordinatorMessage message) {
+    private void handle(RunCoordinatorMessage message) {
         advanceTimeTo(message.at());
         switch (message) {
-            case CoordinatorMessage.EventReported reported -> {
+            case RunCoordinatorMessage.EventReported reported -> {
                 if (workers.containsKey(reported.ordinal())) {
                     emit(reported.event());
                     if (reported.permit() != null) {
@@ -136,19 +136,21 @@ final class RunCoordinator implements RunHandle, Runnable {
                     reported.permit().complete(false);
                 }
             }
-            case CoordinatorMessage.StepEnded ended -> {
+            case RunCoordinatorMessage.StepEnded ended -> {
                 if (workers.remove(ended.ordinal()) != null) {
                     outputs = outputs.merge(ended.result().outputs());
                     emit(ended.result().event());
                 }
             }
-            case CoordinatorMessage.SpeculativeProbeFinished _ -> {}
-            case CoordinatorMessage.CancelRequest request -> emit(new RunEvent.CancelRequested(request.cancelMode()));
+            case RunCoordinatorMessage.SpeculativeProbeFinished _ -> {}
+            case RunCoordinatorMessage.CancelRequest request ->
+                emit(new RunEvent.CancelRequested(request.cancelMode()));
         }
     }
 
     /**
-     * Never moves backwards, because two threads may read the clock in a different order than they send their messages.
+     * Advances the event time but never moves it backwards. Timestamps can arrive out of order, because two threads may
+     * read the clock in a different order than they send their messages.
      */
     private void advanceTimeTo(Instant instant) {
         eventTime = instant.isAfter(eventTime) ? instant : eventTime;
@@ -161,8 +163,8 @@ final class RunCoordinator implements RunHandle, Runnable {
     }
 
     /**
-     * Executes scheduler commands until there are none left, records the resulting events, and releases the steps that
-     * waited for the journal.
+     * Executes scheduler commands until there are none left, records the resulting events, and unblocks the steps that
+     * were waiting for their event to be written to the journal.
      */
     private void scheduleAndRecord() {
         do {
@@ -254,12 +256,12 @@ final class RunCoordinator implements RunHandle, Runnable {
      */
     private void abort(Throwable thrown) {
         advanceTimeTo(environment.now());
-        LOG.error("the run ends because of a fault of its own", thrown);
+        LOG.error("Aborting the run because of an internal error", thrown);
         workers.values().forEach(StepWorker::stop);
         pendingPermits.forEach(permit -> permit.complete(false));
-        emit(new RunEvent.RunProblem(
-                Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "run", "code", StackTraceCode.of(thrown)))
-                        .withDetail(thrown.toString())));
+        emit(new RunEvent.RunProblem(Problem.blocking(
+                        ProblemCode.UNEXPECTED, Map.of("step", "run", "code", StackTraceFingerprint.of(thrown)))
+                .withDetail(thrown.toString())));
         emit(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.between(startedAt, eventTime)));
         recorder.record(List.copyOf(toRecord));
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -16,12 +16,12 @@ record RunEnvironment(EngineClock clock, WriteLock writeLock, Consumer<StepLogLi
         return clock.now();
     }
 
-    /** Logs a line. If the sink throws, only that line is lost. */
-    void log(StepId step, Message line) {
+    /** Logs a line. If the log consumer throws, that line is lost but the step continues. */
+    void log(StepId step, LocalizableMessage line) {
         try {
             logSink.accept(new StepLogLine(now(), step, line));
         } catch (RuntimeException e) {
-            LOG.warn("a line of {} was lost", step, e);
+            LOG.warn("Failed to write a log line of step {}", step, e);
         }
     }
 }

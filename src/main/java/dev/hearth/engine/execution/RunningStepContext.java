@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
@@ -18,11 +18,11 @@ final class RunningStepContext implements StepContext {
     private final StepId step;
     private final StepOutputs outputs;
     private final EngineClock clock;
-    private final CoordinatorChannel channel;
+    private final StepEventChannel channel;
     private volatile boolean applied;
     private Duration nextProgressAt = Duration.ZERO;
 
-    RunningStepContext(StepId step, StepOutputs outputs, EngineClock clock, CoordinatorChannel channel) {
+    RunningStepContext(StepId step, StepOutputs outputs, EngineClock clock, StepEventChannel channel) {
         this.step = step;
         this.outputs = outputs;
         this.clock = clock;
@@ -52,7 +52,7 @@ final class RunningStepContext implements StepContext {
 
     /** Reports progress at most four times per second. Completion is always reported. */
     @Override
-    public synchronized void reportProgress(double fraction, Message note) {
+    public synchronized void reportProgress(double fraction, LocalizableMessage note) {
         double clamped = Double.isNaN(fraction) ? 0 : Math.clamp(fraction, 0, 1);
         Duration now = clock.elapsed();
         if (clamped >= 1 || now.compareTo(nextProgressAt) >= 0) {
@@ -77,7 +77,7 @@ final class RunningStepContext implements StepContext {
     }
 
     @Override
-    public void log(Message line) {
+    public void log(LocalizableMessage line) {
         channel.log(line);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.MissingOutputException;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.PredictedOutput;
@@ -22,8 +22,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Probes a step before it is scheduled. Only a satisfied result is used. Any other result, or one that depends on
- * unavailable outputs, is discarded and the step is probed again when it runs.
+ * Runs a step's probe early, before the step is scheduled, to save time. The result is used only if the step is already
+ * satisfied. Any other result, or one that depends on outputs that were unavailable, is discarded, and the step is
+ * probed again when it is scheduled.
  */
 final class SpeculativeProbe implements StepContext {
     private final Step step;
@@ -33,7 +34,7 @@ final class SpeculativeProbe implements StepContext {
     private final Runnable onFinished;
     private final Thread thread;
     private final CompletableFuture<Optional<ProbeResult.Satisfied>> result = new CompletableFuture<>();
-    private final List<Message> logLines = new CopyOnWriteArrayList<>();
+    private final List<LocalizableMessage> logLines = new CopyOnWriteArrayList<>();
     /** The outputs that the probe requested but that were not available. */
     private final Set<OutputKey<?>> missingOutputs = ConcurrentHashMap.newKeySet();
     /** The predicted outputs that the probe used. */
@@ -58,7 +59,8 @@ final class SpeculativeProbe implements StepContext {
     /**
      * Starts a speculative probe.
      *
-     * @param predictions predictions of outputs that are not available yet; this probe's outputs are added to it
+     * @param predictions the predicted values of outputs that are not available yet; the outputs of this probe are
+     *     added to the map
      */
     static SpeculativeProbe start(
             Step step,
@@ -81,7 +83,7 @@ final class SpeculativeProbe implements StepContext {
                 satisfiedResult = Optional.of(satisfied);
             }
         } catch (Exception | Error e) {
-            // The regular probe will hit the same failure and report it.
+            // Ignore the failure. The step's regular probe will fail in the same way and report it.
         } finally {
             result.complete(satisfiedResult);
             onFinished.run();
@@ -113,7 +115,10 @@ final class SpeculativeProbe implements StepContext {
         return !result.isDone();
     }
 
-    /** Returns whether the probe aborted on missing outputs that are all available or predicted by now. */
+    /**
+     * Returns whether the probe is worth running again: it was aborted because outputs were missing, and all of them
+     * are now available or predicted.
+     */
     boolean canRetry(StepOutputs currentOutputs) {
         return result.isDone()
                 && reliedOn.isEmpty()
@@ -151,7 +156,10 @@ final class SpeculativeProbe implements StepContext {
         return Optional.of(key.type().cast(prediction.value()));
     }
 
-    /** Records the dependency. Its outcome is unknown at this point, so the result will be discarded. */
+    /**
+     * Records that the probe requires the given step to have succeeded. That step's outcome is not known yet, so the
+     * probe's result will be discarded.
+     */
     @Override
     public void requireSucceeded(StepId dependency) {
         reliedOn.add(dependency);
@@ -163,7 +171,7 @@ final class SpeculativeProbe implements StepContext {
     }
 
     @Override
-    public void reportProgress(double fraction, Message note) {
+    public void reportProgress(double fraction, LocalizableMessage note) {
         // Speculative probes are invisible to the user.
     }
 
@@ -183,7 +191,7 @@ final class SpeculativeProbe implements StepContext {
     }
 
     @Override
-    public void log(Message line) {
+    public void log(LocalizableMessage line) {
         logLines.add(line);
     }
 }

@@ -19,12 +19,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Probes steps ahead of their turn while the run has changed nothing, when an early result equals the later one. The
- * first apply invalidates all results. A run with nothing to do is therefore limited only by the probes and the outputs
- * they pass to each other, while every other run keeps the plan's order.
+ * Probes steps before they are scheduled. This is valid only while the run has changed nothing, because only then does
+ * an early probe give the same result as a later one. The first apply therefore invalidates all early results. A run
+ * with nothing to do waits only for the probes and the outputs that they pass to each other, while every other run
+ * keeps the plan's order.
  *
- * <p>A step is not probed until its root dependencies, such as the logins to its nodes, have succeeded, so an
- * unreachable node is tried only once. This class is confined to the coordinator thread.
+ * <p>A step is not probed until its root dependencies (those that depend on nothing, such as the SSH logins to its
+ * nodes) have succeeded, so an unreachable node is tried only once. This class is confined to the coordinator thread.
  */
 final class SpeculativeProbeScheduler {
     private final RunEnvironment environment;

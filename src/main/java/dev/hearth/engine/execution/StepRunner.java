@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
-import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.domain.problem.StackTraceFingerprint;
 import dev.hearth.engine.plan.MissingOutputException;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
@@ -35,21 +35,21 @@ final class StepRunner {
     private final StepOutputs outputs;
     private final EngineClock clock;
     private final RunningStepContext context;
-    private final CoordinatorChannel channel;
+    private final StepEventChannel channel;
     private final Optional<SpeculativeProbe> speculativeProbe;
     private volatile boolean stopRequested;
 
     /**
      * Creates a runner.
      *
-     * @param speculativeProbe the step's speculative probe, present only if the run has changed nothing since it
-     *     started
+     * @param speculativeProbe the step's early probe; empty if there was none or the run has made a change since that
+     *     probe started
      */
     StepRunner(
             Step step,
             StepOutputs outputs,
             EngineClock clock,
-            CoordinatorChannel channel,
+            StepEventChannel channel,
             Optional<SpeculativeProbe> speculativeProbe) {
         this.step = step;
         this.info = step.info();
@@ -89,7 +89,7 @@ final class StepRunner {
     private StepResult failed(Problem problem) {
         if (stopRequested) {
             LOG.info(
-                    "{} was told to stop and ended with {} {}",
+                    "Step {} was cancelled and ended with {} {}",
                     info.id(),
                     problem.code().id(),
                     problem.detail());
@@ -104,7 +104,8 @@ final class StepRunner {
         }
         String message = thrown.getClass().getName() + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
         return Problem.blocking(
-                        ProblemCode.UNEXPECTED, Map.of("step", info.id().value(), "code", StackTraceCode.of(thrown)))
+                        ProblemCode.UNEXPECTED,
+                        Map.of("step", info.id().value(), "code", StackTraceFingerprint.of(thrown)))
                 .withDetail(message.length() > MAX_DETAIL_LENGTH ? message.substring(0, MAX_DETAIL_LENGTH) : message);
     }
 
@@ -138,7 +139,8 @@ final class StepRunner {
             case ProbeResult.Stalled probe -> applyWithRetries(probe.reason(), List.of(), started);
             case ProbeResult.Drifted probe -> applyWithRetries(probe.reason(), probe.repair(), started);
             case ProbeResult.Impossible probe -> failed(probe.problem());
-            case ProbeResult.Unknown probe -> throw new IllegalStateException("unknown after " + probe.after());
+            case ProbeResult.Unknown probe ->
+                throw new IllegalStateException("Unexpected Unknown probe result, waiting for step " + probe.after());
         };
     }
 
@@ -159,7 +161,7 @@ final class StepRunner {
                 info, limit.compareTo(FIRST_PROBE_TIMEOUT) < 0 ? limit : FIRST_PROBE_TIMEOUT, clock, channel);
         while (true) {
             Optional<Problem> problem = Optional.empty();
-            Message status;
+            LocalizableMessage status;
             try {
                 ProbeResult probe = step.probe(context);
                 if (dryRun || !(probe instanceof ProbeResult.Unknown)) {
@@ -175,7 +177,7 @@ final class StepRunner {
                     return new ProbeResult.Unknown(pendingDependency.get(), List.of());
                 }
                 problem = Optional.of(e.problem());
-                status = Message.verbatim(e.problem().code().id());
+                status = LocalizableMessage.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
             if (!poller.awaitNextPoll(status, Optional.empty())) {
@@ -184,7 +186,7 @@ final class StepRunner {
         }
     }
 
-    private StepResult applyWithRetries(Message reason, List<PlannedChange> changes, Duration started)
+    private StepResult applyWithRetries(LocalizableMessage reason, List<PlannedChange> changes, Duration started)
             throws ProblemException, InterruptedException {
         throwIfCancelled();
         for (int attempt = 1;
@@ -200,7 +202,7 @@ final class StepRunner {
         return StepResult.of(new RunEvent.StepCancelled(info.id()));
     }
 
-    /** Applies the step once and returns the problem if it is worth another attempt. */
+    /** Applies the step once. Returns the problem if the apply failed and should be retried. */
     private Optional<Problem> tryApply(int attempt) throws ProblemException, InterruptedException {
         context.markApplied();
         try {
@@ -219,8 +221,8 @@ final class StepRunner {
     private void backOff(int attempt, Problem transientFailure) throws InterruptedException {
         Duration backoff = info.retryPolicy().interval().multipliedBy(1L << Math.min(attempt - 1, 16));
         Duration bounded = backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
-        channel.log(Message.clauses(
-                Message.words(transientFailure.code().id(), transientFailure.args()),
+        channel.log(LocalizableMessage.clauses(
+                LocalizableMessage.words(transientFailure.code().id(), transientFailure.args()),
                 MessageKey.ATTEMPT.of(attempt + 1, info.retryPolicy().maxAttempts(), bounded.toMillis())));
         clock.sleep(bounded);
     }
@@ -229,9 +231,10 @@ final class StepRunner {
         Poller poller = new Poller(info, info.retryPolicy().timeout(), clock, channel);
         while (true) {
             Optional<Problem> suspectedCause;
-            // A brief loss of connection is not shown as a cause. If it persists, the step fails with it.
+            // A brief loss of connection is not reported as the suspected cause of a delay. If it persists, the step
+            // fails with the connection error.
             Optional<Problem> reportedCause = Optional.empty();
-            Message status;
+            LocalizableMessage status;
             try {
                 ProbeResult probe = step.probe(context);
                 if (probe instanceof ProbeResult.Satisfied satisfied) {
@@ -252,7 +255,7 @@ final class StepRunner {
                     throw e;
                 }
                 suspectedCause = Optional.of(e.problem());
-                status = Message.verbatim(e.problem().code().id());
+                status = LocalizableMessage.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
             if (!poller.awaitNextPoll(status, reportedCause)) {
@@ -268,7 +271,7 @@ final class StepRunner {
     private void throwIfCancelled() throws InterruptedException {
         Thread.interrupted();
         if (stopRequested) {
-            throw new InterruptedException("told to stop");
+            throw new InterruptedException("The step was cancelled");
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
@@ -15,11 +15,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
 /** The thread of one step and its channel to the coordinator. */
-final class StepWorker implements CoordinatorChannel {
+final class StepWorker implements StepEventChannel {
     private final int ordinal;
     private final StepId id;
     private final RunEnvironment environment;
-    private final Queue<CoordinatorMessage> inbox;
+    private final Queue<RunCoordinatorMessage> inbox;
     private final Supplier<RunState> state;
     private final StepRunner runner;
     private final Thread thread;
@@ -28,7 +28,7 @@ final class StepWorker implements CoordinatorChannel {
     StepWorker(
             int ordinal,
             RunEnvironment environment,
-            Queue<CoordinatorMessage> inbox,
+            Queue<RunCoordinatorMessage> inbox,
             Supplier<RunState> state,
             StepOutputs outputs,
             Optional<SpeculativeProbe> speculativeProbe) {
@@ -49,7 +49,7 @@ final class StepWorker implements CoordinatorChannel {
 
     private void runStep(RunEvent.Mode mode) {
         StepResult result = runner.run(mode);
-        inbox.add(new CoordinatorMessage.StepEnded(ordinal, environment.now(), result));
+        inbox.add(new RunCoordinatorMessage.StepEnded(ordinal, environment.now(), result));
     }
 
     /** Interrupts the step only once, because a second interrupt could disrupt its cleanup. */
@@ -63,14 +63,14 @@ final class StepWorker implements CoordinatorChannel {
 
     @Override
     public void send(RunEvent.StepEvent event) {
-        inbox.add(new CoordinatorMessage.EventReported(ordinal, environment.now(), event, null));
+        inbox.add(new RunCoordinatorMessage.EventReported(ordinal, environment.now(), event, null));
     }
 
     @Override
     public boolean awaitApplyPermit(RunEvent.StepActing event) throws ProblemException, InterruptedException {
         environment.writeLock().acquire();
         CompletableFuture<Boolean> permit = new CompletableFuture<>();
-        inbox.add(new CoordinatorMessage.EventReported(ordinal, environment.now(), event, permit));
+        inbox.add(new RunCoordinatorMessage.EventReported(ordinal, environment.now(), event, permit));
         try {
             return permit.get();
         } catch (ExecutionException e) {
@@ -89,7 +89,7 @@ final class StepWorker implements CoordinatorChannel {
     }
 
     @Override
-    public void log(Message line) {
+    public void log(LocalizableMessage line) {
         environment.log(id, line);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Executes plans around the pure {@code engine.state} core, adding virtual threads, the clock and the journal. Tests
- * cancel and kill runs at every event.
+ * Executes plans. It adds virtual threads, the clock and the journal to the side-effect-free logic in
+ * {@code engine.state}. Tests cancel and kill runs at every event.
  */
 @NullMarked
 package dev.hearth.engine.execution;

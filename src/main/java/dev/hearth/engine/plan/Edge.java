@@ -7,15 +7,21 @@ package dev.hearth.engine.plan;
  * @param reasonKey the text key under {@code edge.*} that explains the dependency to the user
  */
 public record Edge(StepId dependency, Strength strength, String reasonKey) {
-    /** What would happen without the edge. */
+    /** How strictly the dependency is needed. */
     public enum Strength {
-        /** The next call would be rejected or end in an unrecoverable state. */
+        /**
+         * The other step must succeed first. Otherwise this step's calls would be rejected or leave the cluster in an
+         * unrecoverable state.
+         */
         HARD,
-        /** The cluster would recover by itself, but the recommended order keeps each symptom close to its cause. */
+        /**
+         * A recommended order. The cluster would reach the same state without it, but following the order makes a
+         * failure show up in the step that caused it.
+         */
         GUIDANCE,
         /**
-         * Ordering only: the other step must have ended, successfully or not. A step that needs it to succeed after all
-         * calls {@link StepContext#requireSucceeded}.
+         * Ordering only: the other step must have ended, successfully or not. A step whose probe finds that it does
+         * need the other step's success calls {@link StepContext#requireSucceeded}.
          */
         SETTLED
     }

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 /**
  * An immutable list of steps in topological order. A step's <em>ordinal</em> is its zero-based index in {@link #steps}.
  *
- * <p>Which edges are enforced is decided when the plan is created. In a parallel run, recommended edges are displayed
- * but not enforced.
+ * <p>Which edges are enforced is decided when the plan is created. In a parallel run, recommended edges
+ * ({@link Edge.Strength#GUIDANCE}) are displayed but not enforced.
  */
 public final class Plan {
     private final List<Step> steps;
@@ -185,8 +185,8 @@ public final class Plan {
     }
 
     /**
-     * Returns a hash that is equal for plans with the same steps and enforced edges. Resuming with a different
-     * fingerprint first reports what changed.
+     * Returns a hash that is equal for plans with the same steps and enforced edges. If a run is resumed with a
+     * different fingerprint, Hearth first reports what changed.
      */
     public String fingerprint() {
         TreeSet<String> lines = new TreeSet<>();

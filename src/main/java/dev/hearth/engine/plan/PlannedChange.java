@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import java.util.List;
 
 /**
@@ -12,14 +12,14 @@ import java.util.List;
  * @param target a node name, {@code cluster}, {@code repository} or {@code desktop}
  * @param affectsAllNodes whether the change restarts pods on nodes that are not themselves changed
  */
-public record PlannedChange(Verb verb, Message subject, String target, boolean affectsAllNodes) {
-    public PlannedChange(Verb verb, Message subject, String target) {
+public record PlannedChange(Verb verb, LocalizableMessage subject, String target, boolean affectsAllNodes) {
+    public PlannedChange(Verb verb, LocalizableMessage subject, String target) {
         this(verb, subject, target, false);
     }
 
     /** Creates a change whose subject is a plain name, path or command, which is not translated. */
     public PlannedChange(Verb verb, String name, String target) {
-        this(verb, Message.verbatim(name), target);
+        this(verb, LocalizableMessage.verbatim(name), target);
     }
 
     /** The kind of change. The labels are in the text bundles under {@code verb.*}. */
@@ -29,7 +29,7 @@ public record PlannedChange(Verb verb, Message subject, String target, boolean a
         WRITE,
         CREATE,
         CHANGE,
-        /** Opens network access to a machine without stopping or restarting anything. */
+        /** Allows network traffic to a machine, without stopping or restarting anything. */
         OPEN,
         INSTALL,
         START,
@@ -40,7 +40,7 @@ public record PlannedChange(Verb verb, Message subject, String target, boolean a
 
     /**
      * Returns whether the changes involve more than downloads to this computer. An empty list counts as significant,
-     * because a step that declares nothing may do anything.
+     * because a step that declares no changes could change anything.
      */
     public static boolean isSignificant(List<PlannedChange> changes) {
         return changes.isEmpty()

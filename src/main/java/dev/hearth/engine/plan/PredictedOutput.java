@@ -4,10 +4,10 @@ package dev.hearth.engine.plan;
 import java.util.function.Predicate;
 
 /**
- * The output that a step is expected to produce if nothing has changed. Speculative probes use it, and their results
- * count only if the prediction is confirmed.
+ * The output that a step is expected to produce if nothing has changed. It lets dependent steps be probed early
+ * (speculatively); their results are used only if the actual output confirms the prediction.
  *
- * @param matcher tests whether the actual output is equivalent to the prediction for its consumers
+ * @param matcher tests whether the actual output is equivalent to the prediction for the steps that use it
  */
 public record PredictedOutput(OutputKey<?> key, Object value, Predicate<Object> matcher) {
     public static <T> PredictedOutput of(OutputKey<T> key, T value, Predicate<T> matcher) {

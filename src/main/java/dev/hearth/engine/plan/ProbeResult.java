@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import java.util.List;
@@ -14,27 +14,27 @@ import java.util.List;
  */
 public sealed interface ProbeResult {
     /** The target is in the desired state. */
-    record Satisfied(StepOutputs outputs, Evidence evidence) implements ProbeResult {
-        public Satisfied(StepOutputs outputs, Message evidence) {
-            this(outputs, Evidence.of(evidence));
+    record Satisfied(StepOutputs outputs, StepEvidence evidence) implements ProbeResult {
+        public Satisfied(StepOutputs outputs, LocalizableMessage evidence) {
+            this(outputs, StepEvidence.of(evidence));
         }
     }
 
     /** A change is needed, or was applied and has not taken effect yet. */
-    record Needed(Message reason, List<PlannedChange> changes) implements ProbeResult {
+    record Needed(LocalizableMessage reason, List<PlannedChange> changes) implements ProbeResult {
         public Needed {
             changes = List.copyOf(changes);
         }
     }
 
     /**
-     * A change has not taken effect yet, and there is a suspected cause. It may resolve itself; otherwise the step
-     * fails with it on timeout.
+     * A change has not taken effect yet, and there is a suspected cause. Polling continues, because the cause may go
+     * away. On timeout, the step fails with that cause as its problem.
      */
-    record Stalled(Message reason, Problem suspectedCause) implements ProbeResult {}
+    record Stalled(LocalizableMessage reason, Problem suspectedCause) implements ProbeResult {}
 
     /** The target was in the desired state and no longer is. Applying the step repairs it. */
-    record Drifted(Message reason, List<PlannedChange> repair) implements ProbeResult {
+    record Drifted(LocalizableMessage reason, List<PlannedChange> repair) implements ProbeResult {
         public Drifted {
             repair = List.copyOf(repair);
         }
@@ -56,22 +56,23 @@ public sealed interface ProbeResult {
     }
 
     /** Returns a short description of the result. */
-    default Message summary() {
+    default LocalizableMessage summary() {
         return switch (this) {
             case Satisfied result -> result.evidence().message();
             case Needed result -> result.reason();
             case Stalled result -> result.reason();
             case Drifted result -> result.reason();
-            case Impossible result -> Message.verbatim(result.problem().code().id());
+            case Impossible result ->
+                LocalizableMessage.verbatim(result.problem().code().id());
             case Unknown result -> MessageKey.WAITING_FOR_STEP.of(result.after());
         };
     }
 
-    static ProbeResult satisfied(Message evidence, StepFact... facts) {
-        return new Satisfied(StepOutputs.none(), Evidence.of(evidence, facts));
+    static ProbeResult satisfied(LocalizableMessage evidence, StepFact... facts) {
+        return new Satisfied(StepOutputs.none(), StepEvidence.of(evidence, facts));
     }
 
-    static ProbeResult needed(Message reason, PlannedChange... changes) {
+    static ProbeResult needed(LocalizableMessage reason, PlannedChange... changes) {
         return new Needed(reason, List.of(changes));
     }
 }

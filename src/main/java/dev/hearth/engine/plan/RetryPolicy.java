@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import java.time.Duration;
 
 /**
@@ -14,7 +14,11 @@ import java.time.Duration;
  * @param maxAttempts how often apply is attempted if it fails with a transient problem; at least 1
  */
 public record RetryPolicy(
-        Message pollTarget, Duration interval, Duration expectedDuration, Duration timeout, int maxAttempts) {
+        LocalizableMessage pollTarget,
+        Duration interval,
+        Duration expectedDuration,
+        Duration timeout,
+        int maxAttempts) {
     public RetryPolicy {
         if (interval.isZero() || interval.isNegative() || timeout.isNegative() || maxAttempts < 1) {
             throw new IllegalArgumentException("invalid retry policy: interval " + interval + ", timeout " + timeout
@@ -23,22 +27,24 @@ public record RetryPolicy(
     }
 
     /** Returns the policy for a step whose change takes effect by the time apply returns. */
-    public static RetryPolicy immediate(Message pollTarget) {
+    public static RetryPolicy immediate(LocalizableMessage pollTarget) {
         return new RetryPolicy(pollTarget, Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
     }
 
-    /** As {@link #immediate(Message)}, for a target that is a plain name, URL or command. */
+    /** As {@link #immediate(LocalizableMessage)}, for a target that is a plain name, URL or command. */
     public static RetryPolicy immediate(String name) {
-        return immediate(Message.verbatim(name));
+        return immediate(LocalizableMessage.verbatim(name));
     }
 
     /** Returns a policy that polls twice per second. */
-    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, Message pollTarget) {
+    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, LocalizableMessage pollTarget) {
         return new RetryPolicy(pollTarget, Duration.ofMillis(500), expectedDuration, timeout, 3);
     }
 
-    /** As {@link #pollUntil(Duration, Duration, Message)}, for a target that is a plain name, URL or command. */
+    /**
+     * As {@link #pollUntil(Duration, Duration, LocalizableMessage)}, for a target that is a plain name, URL or command.
+     */
     public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, String name) {
-        return pollUntil(timeout, expectedDuration, Message.verbatim(name));
+        return pollUntil(timeout, expectedDuration, LocalizableMessage.verbatim(name));
     }
 }

@@ -24,8 +24,8 @@ public interface Step {
     }
 
     /**
-     * Returns whether the step only prepares this computer for other steps. An existing cluster is healthy without it,
-     * for example one built from another computer.
+     * Returns whether the step only prepares this computer for other steps. Such a step need not be satisfied for an
+     * existing cluster to be healthy, for example if the cluster was built from another computer.
      */
     default boolean isLocalPreparation() {
         return false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,16 +22,16 @@ public interface StepContext {
     }
 
     /**
-     * Treats an ordering-only edge as a hard edge from here on. Call it from a probe, because it is too late to skip
-     * the step during apply.
+     * Requires that a dependency has succeeded, although its edge only orders the two steps. Call this method from a
+     * probe, because during apply it is too late to skip the step.
      *
-     * @throws UnmetDependencyException if that step did not succeed; this step is then skipped
+     * @throws UnmetDependencyException if the dependency did not succeed; this step is then skipped
      */
     void requireSucceeded(StepId dependency);
 
     /**
-     * Returns whether this run has applied the step. It distinguishes a service that has failed since the change from
-     * one that failed before.
+     * Returns whether this run has already applied the step. A probe can use this to tell a service that failed after
+     * the change from one that had failed before.
      */
     boolean wasApplied();
 
@@ -41,9 +41,11 @@ public interface StepContext {
      * @param fraction 0 to 1
      * @param note a short fact, such as {@code 41 of 62 MB}
      */
-    void reportProgress(double fraction, Message note);
+    void reportProgress(double fraction, LocalizableMessage note);
 
-    /** Sleeps during an apply whose second half depends on the effect of the first. */
+    /**
+     * Sleeps on the run's clock. Use it when an apply must wait for one change to take effect before making the next.
+     */
     void sleep(Duration duration) throws InterruptedException;
 
     /** Returns the current time according to the run's clock. */
@@ -60,5 +62,5 @@ public interface StepContext {
     }
 
     /** Writes a log line, which must not contain secrets. */
-    void log(Message line);
+    void log(LocalizableMessage line);
 }

@@ -13,7 +13,7 @@ public record StepId(String value) implements Comparable<StepId> {
 
     public StepId {
         if (!FORMAT.matcher(value).matches()) {
-            throw new IllegalArgumentException("not a step id: " + value);
+            throw new IllegalArgumentException("Invalid step ID: " + value);
         }
     }
 

@@ -32,7 +32,7 @@ public final class StepOutputs {
         return new StepOutputs(Map.copyOf(copy));
     }
 
-    /** Returns the union of both. The other's value wins for duplicate keys. */
+    /** Returns these outputs combined with {@code other}. For duplicate keys, the value from {@code other} is used. */
     public StepOutputs merge(StepOutputs other) {
         if (other.values.isEmpty()) {
             return this;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An event in a run. The whole state of a run is a fold over its events, which never contain secrets. */
+/**
+ * An event in a run. The state of a run is computed entirely by applying its events in order. Events never contain
+ * secrets.
+ */
 public sealed interface RunEvent {
     /** An event that concerns one step. */
     sealed interface StepEvent extends RunEvent {
@@ -30,13 +33,13 @@ public sealed interface RunEvent {
 
     record StepProbing(StepId step) implements StepEvent {}
 
-    record StepSatisfied(StepId step, Evidence evidence) implements StepEvent {}
+    record StepSatisfied(StepId step, StepEvidence evidence) implements StepEvent {}
 
     /**
      * A dry run found that the step would make changes. {@code drifted} means that its target was in the desired state
      * earlier.
      */
-    record StepWouldAct(StepId step, Message reason, List<PlannedChange> changes, boolean drifted)
+    record StepWouldAct(StepId step, LocalizableMessage reason, List<PlannedChange> changes, boolean drifted)
             implements StepEvent {
         public StepWouldAct {
             changes = List.copyOf(changes);
@@ -60,7 +63,8 @@ public sealed interface RunEvent {
      *
      * @param attempt starts at 1
      */
-    record StepActing(StepId step, int attempt, Message reason, List<PlannedChange> changes) implements StepEvent {
+    record StepActing(StepId step, int attempt, LocalizableMessage reason, List<PlannedChange> changes)
+            implements StepEvent {
         public StepActing {
             changes = List.copyOf(changes);
         }
@@ -71,7 +75,7 @@ public sealed interface RunEvent {
      *
      * @param fraction 0 to 1
      */
-    record StepProgress(StepId step, double fraction, Message note) implements StepEvent {}
+    record StepProgress(StepId step, double fraction, LocalizableMessage note) implements StepEvent {}
 
     /**
      * The step is polling, after an apply or for its first probe result. The event is sent when the status changes and
@@ -86,18 +90,19 @@ public sealed interface RunEvent {
     record StepVerifying(
             StepId step,
             int attempt,
-            Message pollTarget,
-            Message status,
+            LocalizableMessage pollTarget,
+            LocalizableMessage status,
             Duration waited,
             @Nullable Problem suspectedCause)
             implements StepEvent {
         /** Creates the event without a suspected cause. */
-        public StepVerifying(StepId step, int attempt, Message pollTarget, Message status, Duration waited) {
+        public StepVerifying(
+                StepId step, int attempt, LocalizableMessage pollTarget, LocalizableMessage status, Duration waited) {
             this(step, attempt, pollTarget, status, waited, null);
         }
     }
 
-    record StepDone(StepId step, Evidence evidence, Duration duration) implements StepEvent {}
+    record StepDone(StepId step, StepEvidence evidence, Duration duration) implements StepEvent {}
 
     record StepFailed(StepId step, Problem problem) implements StepEvent {}
 

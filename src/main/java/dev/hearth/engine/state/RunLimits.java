@@ -14,7 +14,7 @@ public record RunLimits(int maxConcurrentSteps, Duration gracePeriod) {
     public RunLimits {
         if (maxConcurrentSteps < 1 || gracePeriod.isNegative()) {
             throw new IllegalArgumentException(
-                    "no such limits: " + maxConcurrentSteps + " steps, grace " + gracePeriod);
+                    "Invalid run limits: " + maxConcurrentSteps + " steps, grace " + gracePeriod);
         }
     }
 

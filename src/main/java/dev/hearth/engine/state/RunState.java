@@ -105,7 +105,7 @@ public final class RunState {
         };
     }
 
-    @SuppressWarnings("ReferenceEquality") // The same instance means that the event was ignored.
+    @SuppressWarnings("ReferenceEquality") // If the step's state is still the same instance, the event was ignored.
     private RunState applyToStep(int ordinal, RunEvent.StepEvent event, Instant at, RunAttributes updated) {
         StepState previous = table.step(ordinal);
         StepState next = previous.apply(event, at, plan.info(ordinal).expectedDuration());
@@ -214,8 +214,8 @@ public final class RunState {
     }
 
     /**
-     * In a dry run, returns the nearest direct or transitive dependency that would make a change. This step's target
-     * may not exist until that change is made.
+     * In a dry run, returns the nearest direct or transitive dependency that would make a change. Whatever the given
+     * step probes may not exist until that change is made.
      */
     public Optional<StepId> findPendingDependency(int ordinal) {
         BitSet seen = new BitSet();

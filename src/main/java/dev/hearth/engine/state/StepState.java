@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one step in a run.
  *
- * @param work the changes that it makes, or would make
+ * @param work the changes that the step makes, or would make
  * @param progress the progress reported by apply
  * @param poll the latest poll; retained after polling ends
- * @param evidence why the step counts as ready; empty until then
- * @param completedPermille the completed part of its weight in thousandths; never decreases
+ * @param evidence the facts that show that the step is satisfied; empty until it is
+ * @param completedPermille how much of the step is complete, in thousandths; never decreases
  */
 public record StepState(
         StepStatus status,
         Work work,
         Progress progress,
         Poll poll,
-        Evidence evidence,
+        StepEvidence evidence,
         @Nullable Problem failure,
         @Nullable StepId rootFailure,
         @Nullable Instant started,
@@ -36,10 +36,10 @@ public record StepState(
     /** The state before any event. */
     static final StepState INITIAL = new StepState(
             StepStatus.WAITING,
-            new Work(0, Message.EMPTY, List.of(), false, ""),
-            new Progress(0, Message.EMPTY),
-            new Poll(0, Message.EMPTY, Message.EMPTY, Duration.ZERO),
-            Evidence.NONE,
+            new Work(0, LocalizableMessage.EMPTY, List.of(), false, ""),
+            new Progress(0, LocalizableMessage.EMPTY),
+            new Poll(0, LocalizableMessage.EMPTY, LocalizableMessage.EMPTY, Duration.ZERO),
+            StepEvidence.NONE,
             null,
             null,
             null,
@@ -53,7 +53,8 @@ public record StepState(
      * @param drifted whether the target was in the desired state earlier
      * @param knownAfter the step or output that a dry run needs in order to probe this step; empty if none
      */
-    public record Work(int attempt, Message reason, List<PlannedChange> changes, boolean drifted, String knownAfter) {
+    public record Work(
+            int attempt, LocalizableMessage reason, List<PlannedChange> changes, boolean drifted, String knownAfter) {
         public Work {
             changes = List.copyOf(changes);
         }
@@ -64,7 +65,7 @@ public record StepState(
      *
      * @param fraction 0 to 1, for the current attempt
      */
-    public record Progress(double fraction, Message note) {}
+    public record Progress(double fraction, LocalizableMessage note) {}
 
     /**
      * The latest poll of a step.
@@ -76,11 +77,11 @@ public record StepState(
      */
     public record Poll(
             int probeCount,
-            Message pollTarget,
-            Message status,
+            LocalizableMessage pollTarget,
+            LocalizableMessage status,
             Duration waited,
             @Nullable Problem suspectedCause) {
-        public Poll(int probeCount, Message pollTarget, Message status, Duration waited) {
+        public Poll(int probeCount, LocalizableMessage pollTarget, LocalizableMessage status, Duration waited) {
             this(probeCount, pollTarget, status, waited, null);
         }
     }
@@ -130,7 +131,7 @@ public record StepState(
             case RunEvent.StepActing e ->
                 with(StepStatus.ACTING)
                         .with(new Work(e.attempt(), e.reason(), e.changes(), false, ""))
-                        .with(new Progress(0, Message.EMPTY));
+                        .with(new Progress(0, LocalizableMessage.EMPTY));
             case RunEvent.StepProgress e ->
                 with(new Progress(e.fraction(), e.note())).withMinCompletion((int) (800 * e.fraction()));
             case RunEvent.StepVerifying e -> withPoll(e, expectedDuration);
@@ -139,7 +140,8 @@ public record StepState(
             case RunEvent.StepWouldAct e ->
                 finish(StepStatus.NEEDED, at).with(new Work(0, e.reason(), e.changes(), e.drifted(), ""));
             case RunEvent.StepUnknown e ->
-                finish(StepStatus.NEEDED, at).with(new Work(0, Message.EMPTY, e.changes(), false, e.after()));
+                finish(StepStatus.NEEDED, at)
+                        .with(new Work(0, LocalizableMessage.EMPTY, e.changes(), false, e.after()));
             case RunEvent.StepFailed e -> finish(StepStatus.FAILED, at).withFailure(e.problem(), null);
             case RunEvent.StepSkipped e -> finish(StepStatus.SKIPPED, at).withFailure(null, e.rootFailure());
             case RunEvent.StepCancelled e -> finish(StepStatus.CANCELLED, at);
@@ -199,7 +201,7 @@ public record StepState(
                 status, work, updated, poll, evidence, failure, rootFailure, started, ended, completedPermille);
     }
 
-    private StepState withEvidence(Evidence newEvidence) {
+    private StepState withEvidence(StepEvidence newEvidence) {
         return new StepState(
                 status, work, progress, poll, newEvidence, failure, rootFailure, started, ended, completedPermille);
     }

@@ -23,7 +23,7 @@ final class StepStateTable {
     /**
      * Indexes over the step states.
      *
-     * @param runnable ranks of the waiting steps whose dependencies are met
+     * @param runnable the priority ranks (see {@link StepPriorities}) of the waiting steps whose dependencies are met
      * @param running ordinals of the running steps
      * @param toSkip ordinals of the waiting steps that depend on a failed or skipped step
      */

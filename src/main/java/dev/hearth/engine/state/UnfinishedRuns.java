@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
-import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -13,8 +13,8 @@ public final class UnfinishedRuns {
     private UnfinishedRuns() {}
 
     /**
-     * Returns the start time of the last run that made a change. Returns empty if that run or a later one succeeded, or
-     * if no run made a change.
+     * Returns the start time of the last run that made a change, if its work is unfinished. Returns empty if that run
+     * or a later one succeeded, or if no run made a change.
      *
      * @param entries the entries of one journal
      */
@@ -38,8 +38,8 @@ public final class UnfinishedRuns {
      *
      * @param entries the entries of one journal
      */
-    public static Map<StepId, Evidence> completedSteps(Iterable<JournalEntry> entries) {
-        Map<StepId, Evidence> evidenceByStep = new HashMap<>();
+    public static Map<StepId, StepEvidence> completedSteps(Iterable<JournalEntry> entries) {
+        Map<StepId, StepEvidence> evidenceByStep = new HashMap<>();
         for (JournalEntry entry : entries) {
             switch (entry.event()) {
                 case RunEvent.StepSatisfied satisfied -> evidenceByStep.put(satisfied.step(), satisfied.evidence());

@@ -3,7 +3,7 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.node.ScriptOutput;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ final class FirewallRemediator implements Remediator {
     @Override
     public RemediationStatus evaluate(ClusterSpec spec, NodeSpec node, ScriptOutput output) {
         List<String> tools = output.all("fw.tool");
-        List<FirewallOpening> required = FirewallOpening.requiredFor(spec, node);
+        List<RequiredFirewallRule> required = RequiredFirewallRule.requiredFor(spec, node);
         List<RemediationStatus.Action> actions = new ArrayList<>();
         if (tools.contains("ufw")) {
             actions.addAll(UfwRules.addMissing(required, output.all("fw.ufw")));
@@ -27,7 +27,7 @@ final class FirewallRemediator implements Remediator {
                     output.all("fw.trusted")));
         }
         if (actions.isEmpty()) {
-            return new RemediationStatus.NotNeeded(Message.verbatim(
+            return new RemediationStatus.NotNeeded(LocalizableMessage.verbatim(
                     tools.isEmpty() ? "-" : String.join(", ", tools) + ": " + required.size() + "/" + required.size()));
         }
         return new RemediationStatus.Needed(MessageKey.FIREWALL_RULES_MISSING.of(tools, actions.size()), actions);

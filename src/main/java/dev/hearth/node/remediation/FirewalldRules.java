@@ -23,9 +23,9 @@ final class FirewalldRules {
      * @param sources the existing sources of the {@code trusted} zone
      */
     static List<RemediationStatus.Action> addMissing(
-            List<FirewallOpening> required, String zone, List<String> rules, List<String> sources) {
+            List<RequiredFirewallRule> required, String zone, List<String> rules, List<String> sources) {
         List<RemediationStatus.Action> actions = new ArrayList<>();
-        for (FirewallOpening ingress : required) {
+        for (RequiredFirewallRule ingress : required) {
             if (ingress.ports().isEmpty()) {
                 if (!sources.contains(ingress.source())) {
                     actions.addAll(runtimeAndPermanent(TRUSTED_ZONE, "--add-source=", ingress.source(), ""));
@@ -40,11 +40,11 @@ final class FirewalldRules {
         return actions;
     }
 
-    private static List<String> protocols(FirewallOpening ingress) {
+    private static List<String> protocols(RequiredFirewallRule ingress) {
         return ingress.protocol().map(List::of).orElse(List.of("tcp", "udp"));
     }
 
-    private static String richRule(FirewallOpening ingress, String protocol) {
+    private static String richRule(RequiredFirewallRule ingress, String protocol) {
         return "rule family=\"ipv4\" source address=\"%s\" port port=\"%s\" protocol=\"%s\" accept"
                 .formatted(ingress.source(), ingress.ports().orElseThrow().replace(':', '-'), protocol);
     }

@@ -18,11 +18,11 @@ public final class ManualFirewallRules {
     /**
      * Returns the commands for a node.
      *
-     * @param chains the chains with a drop policy as the node's facts list them: {@code iptables}, or for example
-     *     {@code inet filter input input} with the hook last
+     * @param chains the chains with a drop policy, as listed in the node's facts: either {@code iptables}, or an
+     *     nftables family, table, chain and hook such as {@code inet filter input input}
      */
     public static List<String> commands(ClusterSpec spec, NodeSpec node, List<String> chains) {
-        List<FirewallOpening> required = FirewallOpening.requiredFor(spec, node);
+        List<RequiredFirewallRule> required = RequiredFirewallRule.requiredFor(spec, node);
         List<String> commands = new ArrayList<>();
         for (String chain : chains) {
             if (chain.equals("iptables")) {
@@ -44,13 +44,13 @@ public final class ManualFirewallRules {
     }
 
     /** Returns the protocols of a rule. A rule without ports needs no protocol. */
-    private static Stream<String> protocols(FirewallOpening ingress) {
+    private static Stream<String> protocols(RequiredFirewallRule ingress) {
         return ingress.ports().isEmpty()
                 ? Stream.of("")
                 : ingress.protocol().map(Stream::of).orElse(Stream.of("tcp", "udp"));
     }
 
-    private static String iptablesCommand(FirewallOpening ingress, String protocol) {
+    private static String iptablesCommand(RequiredFirewallRule ingress, String protocol) {
         return "iptables -I INPUT -s " + ingress.source()
                 + ingress.ports()
                         .map(ports -> " -p " + protocol + " --dport " + ports)
@@ -61,7 +61,7 @@ public final class ManualFirewallRules {
         return "nft insert rule " + chain.substring(0, chain.lastIndexOf(' ')) + " ";
     }
 
-    private static String nftRule(FirewallOpening ingress, String protocol) {
+    private static String nftRule(RequiredFirewallRule ingress, String protocol) {
         return "ip saddr " + ingress.source()
                 + ingress.ports()
                         .map(ports -> " " + protocol + " dport " + ports.replace(':', '-'))

@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * Enables the memory cgroup controller on a Raspberry Pi, where it is off by default (k3s documentation, "Requirements:
- * Raspberry Pi"). It backs up the boot file, appends only the missing kernel parameters and reboots the machine, but
- * never one that runs k3s.
+ * Raspberry Pi"). It backs up cmdline.txt, appends only the missing kernel parameters and reboots the machine. A
+ * machine that runs k3s is never rebooted.
  */
 final class MemoryCgroupRemediator implements Remediator {
     static final List<String> KERNEL_PARAMETERS = List.of("cgroup_memory=1", "cgroup_enable=memory");

@@ -1,22 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node.remediation;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.RemoteCommand;
 import java.util.List;
 
-/** The status of a remediation on a node. Evidence and reasons are short facts rather than sentences. */
+/**
+ * The status of a remediation, an automatic fix for a preflight finding, on a node. Evidence and reasons are short
+ * facts rather than sentences.
+ */
 public sealed interface RemediationStatus {
     /** There is nothing to do. */
-    record NotNeeded(Message evidence) implements RemediationStatus {}
+    record NotNeeded(LocalizableMessage evidence) implements RemediationStatus {}
 
     /**
      * The remediation is needed.
      *
      * @param actions the actions that apply it, in order; never empty
      */
-    record Needed(Message reason, List<Action> actions) implements RemediationStatus {
+    record Needed(LocalizableMessage reason, List<Action> actions) implements RemediationStatus {
         public Needed {
             actions = List.copyOf(actions);
         }
@@ -32,7 +35,7 @@ public sealed interface RemediationStatus {
      *
      * @param suspectedCause the problem to report if it never does
      */
-    record Pending(Message reason, Problem suspectedCause) implements RemediationStatus {}
+    record Pending(LocalizableMessage reason, Problem suspectedCause) implements RemediationStatus {}
 
     /** Hearth cannot fix the issue. */
     record Unsupported(Problem problem) implements RemediationStatus {}

@@ -3,7 +3,7 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.ScriptOutput;
@@ -19,7 +19,7 @@ final class TimeSyncRemediator implements Remediator {
     @Override
     public RemediationStatus evaluate(ClusterSpec spec, NodeSpec node, ScriptOutput output) {
         if (isYes(output, "time.synced")) {
-            return new RemediationStatus.NotNeeded(Message.verbatim("NTPSynchronized=yes"));
+            return new RemediationStatus.NotNeeded(LocalizableMessage.verbatim("NTPSynchronized=yes"));
         }
         if (!isYes(output, "time.can")) {
             return new RemediationStatus.Unsupported(
@@ -27,10 +27,10 @@ final class TimeSyncRemediator implements Remediator {
         }
         return isYes(output, "time.ntp")
                 ? new RemediationStatus.Pending(
-                        Message.verbatim("NTP=yes NTPSynchronized=no"),
+                        LocalizableMessage.verbatim("NTP=yes NTPSynchronized=no"),
                         Problem.blocking(ProblemCode.MEND_TIME_UNSYNCED, Map.of("node", node.name())))
                 : new RemediationStatus.Needed(
-                        Message.verbatim("NTP=no NTPSynchronized=no"),
+                        LocalizableMessage.verbatim("NTP=no NTPSynchronized=no"),
                         List.of(RemediationStatus.Action.of(RemediationCommands.enableNtp())));
     }
 

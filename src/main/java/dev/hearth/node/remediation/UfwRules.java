@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds and compares ufw rules ({@code ufw show added}, ufw(8)). Rules are prepended, because the first match wins and
- * a broader rule may deny. Hearth's rules carry a comment, so that it can remove them without touching others.
+ * an existing, broader rule may deny the traffic. Hearth's rules carry a comment, so that Hearth can remove them
+ * without touching other rules.
  */
 final class UfwRules {
     private static final String COMMENT = "Hearth";
@@ -25,14 +26,14 @@ final class UfwRules {
      *
      * @param existing the existing rules as ufw prints them, without the program name
      */
-    static List<RemediationStatus.Action> addMissing(List<FirewallOpening> required, List<String> existing) {
+    static List<RemediationStatus.Action> addMissing(List<RequiredFirewallRule> required, List<String> existing) {
         return required.stream()
                 .filter(opening -> existing.stream().noneMatch(rule -> covers(rule, opening)))
                 .map(opening -> RemediationStatus.Action.of(RemediationCommands.firewallRule(allowCommand(opening))))
                 .toList();
     }
 
-    private static List<String> allowCommand(FirewallOpening opening) {
+    private static List<String> allowCommand(RequiredFirewallRule opening) {
         List<String> tokens = new ArrayList<>(List.of("ufw", "prepend", "allow", "from", opening.source()));
         opening.ports().ifPresent(ports -> tokens.addAll(List.of("to", "any", "port", ports)));
         opening.protocol().ifPresent(protocol -> tokens.addAll(List.of("proto", protocol)));
@@ -66,7 +67,7 @@ final class UfwRules {
      * Returns whether an existing rule allows the traffic. It understands {@code allow 6443/tcp}, {@code allow 6443}
      * and {@code allow from NET [to any port PORT [proto PROTO]]}.
      */
-    private static boolean covers(String rule, FirewallOpening opening) {
+    private static boolean covers(String rule, RequiredFirewallRule opening) {
         List<String> tokens = Arrays.asList(stripComment(rule).split(" +"));
         if (!tokens.getFirst().equals("allow") || tokens.contains("out") || tokens.contains("on")) {
             return false;

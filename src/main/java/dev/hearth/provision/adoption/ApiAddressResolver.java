@@ -22,8 +22,8 @@ final class ApiAddressResolver {
     private ApiAddressResolver() {}
 
     /**
-     * Returns the IP address through which the nodes joined, if it is still reachable. It belongs to another load
-     * balancer or to a server. Falls back to the queried server.
+     * Returns the IP address through which the nodes joined, if it is still reachable. That address belongs to a server
+     * or to a load balancer other than kube-vip. Falls back to the address of the queried server.
      *
      * @param lan the subnet that the address must be in to be usable in a plan
      */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.adoption;
 
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.network.Ipv4;
@@ -30,9 +30,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Discovers an existing cluster through one of its servers: the network over SSH, and everything else through the API
- * server. A cluster that Hearth created under the same name, but whose plan is on another computer, is managed as
- * Hearth's own again.
+ * Discovers an existing cluster through one of its servers: the network settings over SSH, and everything else through
+ * the API server. If Hearth created the cluster under the same name from another computer, the cluster is treated as
+ * Hearth's own rather than as imported.
  */
 public final class ClusterDiscovery {
     private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
@@ -48,7 +48,7 @@ public final class ClusterDiscovery {
      * @throws ProblemException ADOPT_NO_SERVER if the host runs no k3s server, or any problem reaching the host or its
      *     API server
      */
-    public static AdoptionResult discover(
+    public static ClusterImportResult discover(
             ClusterDraft start, NodeSpec entryServer, Releases.K3s k3s, RemoteHosts hosts, KubernetesApiFactory apis)
             throws ProblemException, InterruptedException {
         NodeClient shell = new NodeClient(entryServer.access().host(), hosts.connect(entryServer.access()));
@@ -127,7 +127,7 @@ public final class ClusterDiscovery {
                         .map(node -> toDraftNode(node, !isOwnCluster))
                         .toList())
                 .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
-        return new AdoptionResult(
+        return new ClusterImportResult(
                 isOwnCluster ? draft.withAdvanced(draft.advanced().withRegistries(mirrors.get())) : draft,
                 inventory.preserved(),
                 problems);
@@ -164,8 +164,8 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Returns whether Hearth created this cluster. Hearth's marker on one server is not enough: Hearth may have joined
-     * that server to an imported cluster, with that cluster's settings.
+     * Returns whether Hearth created this cluster. A config.yaml written by Hearth on one server does not prove that:
+     * Hearth may have joined that server to an imported cluster, with that cluster's settings.
      */
     private static boolean isCreatedByHearth(List<KubernetesNode> nodes, KubernetesObjects objects)
             throws ProblemException, InterruptedException {

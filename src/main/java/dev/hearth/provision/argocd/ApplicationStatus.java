@@ -117,8 +117,8 @@ record ApplicationStatus(LiveObject application) {
 
     /**
      * Returns the objects that the Application still tracks but the repository no longer contains. Kinds that hold
-     * other objects or data are excluded, because their contents would be deleted too. Returns nothing for a component
-     * that is newer than the plan, because the plan does not know its objects.
+     * other objects or data are excluded, because their contents would be deleted too. Returns nothing if the cluster
+     * runs a newer version of the component than the plan, because the plan does not know that version's objects.
      */
     List<ObjectRef> obsoleteObjects(GitOpsLayout.Component part) {
         return part.upgraded()

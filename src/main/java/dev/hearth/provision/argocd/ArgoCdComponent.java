@@ -14,13 +14,13 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
-import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class ArgoCdComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(PlatformStepIds.ARGO_CD_UI);
+        return InstallOrderEdges.after(PlatformStepIds.ARGO_CD_UI);
     }
 
     @Override
@@ -64,8 +64,8 @@ public final class ArgoCdComponent implements Component {
     }
 
     @Override
-    public List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
-        return List.of(new ImageSource(
+    public List<ImagePrePullSource> prePulledImages(PlatformSpec platform, Releases releases) {
+        return List.of(new ImagePrePullSource(
                 releases.component(id().value()).manifest(platform.highAvailability()), ArgoCdManifests.NAMESPACE));
     }
 

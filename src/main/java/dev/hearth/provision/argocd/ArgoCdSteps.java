@@ -3,7 +3,7 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentId;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.GitTarget;
@@ -19,7 +19,7 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.port.GitRemote;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.component.InstallContext;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
@@ -46,8 +46,8 @@ public final class ArgoCdSteps {
         ClusterSpec spec = context.spec();
         PlatformSpec platform = context.platform();
         StepPorts ports = context.ports();
-        ExternalServices services = context.services();
-        PlannedRepository repository = new PlannedRepository(
+        DnsGitAndRecoveryPorts services = context.services();
+        PlannedGitRepository repository = new PlannedGitRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
         List<Step> steps =
                 new ArrayList<>(installSteps(spec, platform, context.releases(), context.after(), ports, repository));
@@ -56,7 +56,7 @@ public final class ArgoCdSteps {
                         PlatformStepIds.ADMIN_PASSWORD,
                         1,
                         1,
-                        Message.verbatim(ArgoCdManifests.INITIAL_PASSWORD.toString()),
+                        LocalizableMessage.verbatim(ArgoCdManifests.INITIAL_PASSWORD.toString()),
                         Edge.hard(PlatformStepIds.ARGO_CD, "welcome")),
                 PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
                 spec,
@@ -67,7 +67,7 @@ public final class ArgoCdSteps {
                             PlatformStepIds.REPOSITORY_CREDENTIAL,
                             2,
                             2,
-                            Message.verbatim(ArgoCdManifests.repositorySecret(repository.url(), Map.of())
+                            LocalizableMessage.verbatim(ArgoCdManifests.repositorySecret(repository.url(), Map.of())
                                     .ref()
                                     .toString()),
                             Edge.hard(PlatformStepIds.ARGO_CD, "namespace"),
@@ -95,8 +95,8 @@ public final class ArgoCdSteps {
 
     /** Returns the repository through which plan changes reach the objects that Argo CD manages. */
     public static GitOpsRepository gitOpsRepository(
-            ClusterSpec spec, PlatformSpec platform, ExternalServices services) {
-        PlannedRepository repository = new PlannedRepository(
+            ClusterSpec spec, PlatformSpec platform, DnsGitAndRecoveryPorts services) {
+        PlannedGitRepository repository = new PlannedGitRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
         return repository.isReadableByCluster()
                 ? new ManagedGitOpsRepository(repository, spec.name())
@@ -109,7 +109,7 @@ public final class ArgoCdSteps {
             Releases releases,
             List<Edge> after,
             StepPorts ports,
-            PlannedRepository repository) {
+            PlannedGitRepository repository) {
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).manifest(platform.highAvailability()));
         StepInfo install = info(
@@ -127,7 +127,7 @@ public final class ArgoCdSteps {
                 PlatformStepIds.ARGO_CD_UI,
                 3,
                 3,
-                Message.verbatim("https://" + platform.host(ArgoCdManifests.HOST) + "/"),
+                LocalizableMessage.verbatim("https://" + platform.host(ArgoCdManifests.HOST) + "/"),
                 Edge.hard(PlatformStepIds.ARGO_CD, "serves"),
                 Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
@@ -152,13 +152,14 @@ public final class ArgoCdSteps {
     }
 
     private static List<Step> gitOpsSteps(
-            ClusterSpec spec, PlatformSpec platform, GitTreeBuilder treeBuilder, PlannedRepository repository) {
+            ClusterSpec spec, PlatformSpec platform, GitTreeBuilder treeBuilder, PlannedGitRepository repository) {
         List<StepId> prerequisites = new ArrayList<>(List.of(
                 PlatformStepIds.ARGO_CD_UI,
                 PlatformStepIds.REPOSITORY_CREDENTIAL,
                 PlatformStepIds.ROUTES,
                 PlatformStepIds.UNUSED_ISSUERS));
-        // Argo CD may adopt only objects that exist, even if the recommended order is not enforced.
+        // Wait for every step that applies manifests, even if the recommended order is not enforced, because Argo CD
+        // may take over only objects that already exist.
         prerequisites.addAll(treeBuilder.findStepsNotImpliedBy(prerequisites));
         return List.of(
                 writeRepositoryStep(
@@ -174,7 +175,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.APPLICATIONS,
                                 6,
                                 15,
-                                Message.verbatim("Application argocd/*"),
+                                LocalizableMessage.verbatim("Application argocd/*"),
                                 Edge.hard(PlatformStepIds.REPOSITORY, "pushed"),
                                 Edge.hard(PlatformStepIds.REPOSITORY_CREDENTIAL, "read")),
                         treeBuilder),
@@ -183,7 +184,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.AUTO_SYNC,
                                 6,
                                 10,
-                                Message.verbatim("Application argocd/root"),
+                                LocalizableMessage.verbatim("Application argocd/root"),
                                 Edge.hard(PlatformStepIds.APPLICATIONS, "no-difference")),
                         treeBuilder),
                 new VerifyGitSyncStep(
@@ -191,7 +192,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.GIT_SYNC_CHECK,
                                 8,
                                 15,
-                                Message.verbatim("ConfigMap argocd/hearth-proof"),
+                                LocalizableMessage.verbatim("ConfigMap argocd/hearth-proof"),
                                 Edge.hard(PlatformStepIds.AUTO_SYNC, "automatic")),
                         treeBuilder,
                         repository));
@@ -201,17 +202,17 @@ public final class ArgoCdSteps {
             ClusterSpec spec,
             PlatformSpec platform,
             GitTreeBuilder treeBuilder,
-            PlannedRepository repository,
+            PlannedGitRepository repository,
             Edge... edges) {
         return new WriteRepositoryStep(
-                info(PlatformStepIds.REPOSITORY, 5, 5, Message.verbatim(repository.url()), edges),
+                info(PlatformStepIds.REPOSITORY, 5, 5, LocalizableMessage.verbatim(repository.url()), edges),
                 treeBuilder,
                 repository,
                 spec.name(),
                 RepositoryReadme.render(spec, platform));
     }
 
-    private static Optional<String> findHostKey(PlannedRepository repository) throws ProblemException {
+    private static Optional<String> findHostKey(PlannedGitRepository repository) throws ProblemException {
         if (!repository.isReadableByCluster()) {
             return Optional.empty();
         }
@@ -224,18 +225,19 @@ public final class ArgoCdSteps {
      * Requests the Argo CD UI from the workstation. Returns a description of the failure, or empty if it responds with
      * 200.
      */
-    private static Optional<Message> findUiFailure(Ipv4 traefik, String host, LocalNetwork network)
+    private static Optional<LocalizableMessage> findUiFailure(Ipv4 traefik, String host, LocalNetwork network)
             throws InterruptedException {
         Optional<LocalNetwork.HttpResult> response =
                 network.httpGet(new LocalNetwork.HttpTarget(traefik, host, true, "/"), UI_TIMEOUT);
         return response.filter(found -> found.status() == 200).isPresent()
                 ? Optional.empty()
-                : Optional.of(Message.words(
+                : Optional.of(LocalizableMessage.words(
                         "https://" + host + "/",
-                        response.map(found -> Message.verbatim(found.status())).orElse(MessageKey.NO_RESPONSE.of())));
+                        response.map(found -> LocalizableMessage.verbatim(found.status()))
+                                .orElse(MessageKey.NO_RESPONSE.of())));
     }
 
-    private static StepInfo info(StepId id, int minutes, int seconds, Message pollTarget, Edge... edges) {
+    private static StepInfo info(StepId id, int minutes, int seconds, LocalizableMessage pollTarget, Edge... edges) {
         return StepInfos.onCluster(
                 id,
                 COMPONENT,

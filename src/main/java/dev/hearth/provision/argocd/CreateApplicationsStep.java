@@ -4,7 +4,7 @@ package dev.hearth.provision.argocd;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -81,7 +81,7 @@ final class CreateApplicationsStep implements Step {
         if (!removals.isEmpty()) {
             return new ProbeResult.Needed(MessageKey.OBJECTS_TO_PRUNE.of(removals.size()), removals);
         }
-        // Differences that the user committed to Git are applied when automatic sync is enabled.
+        // Tolerate differences that the user committed to Git. Argo CD applies them once automatic sync is enabled.
         boolean anyOutOfSync = waiting.stream()
                 .anyMatch(found -> !found.outOfSyncObjects(Set.of()).isEmpty());
         Set<ObjectRef> userModified = anyOutOfSync ? treeBuilder.findUserModified(tree) : Set.of();
@@ -100,10 +100,10 @@ final class CreateApplicationsStep implements Step {
                 return new ProbeResult.Impossible(problem.get());
             }
         }
-        Message summary =
-                Message.clauses(waiting.stream().map(ApplicationStatus::summary).toList());
+        LocalizableMessage summary = LocalizableMessage.clauses(
+                waiting.stream().map(ApplicationStatus::summary).toList());
         return waiting.isEmpty()
-                ? ProbeResult.satisfied(Message.list(
+                ? ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.APPLICATIONS_SYNCED.of(tree.components().size()),
                         userModifiedCount > 0
                                 ? MessageKey.CUSTOMIZED_AWAITING_SYNC.of(userModifiedCount)
@@ -148,11 +148,12 @@ final class CreateApplicationsStep implements Step {
     }
 
     /**
-     * Deletes Applications that sync from another repository or branch, and their credential. The root goes first,
-     * because it would restore the others. Their objects remain, because no Application has a finalizer.
+     * Deletes the Applications that sync from another repository or branch, and their repository credential. The root
+     * Application is deleted first, because it would recreate the others. The objects that they manage remain, because
+     * no Application has a finalizer.
      *
-     * <p>Recreating them ensures that they start without automatic sync. An updated Application would keep it wherever
-     * Argo CD itself had set it.
+     * <p>Deleting and recreating the Applications ensures that they start without automatic sync. Updating them would
+     * leave automatic sync on wherever Argo CD itself had set that field.
      */
     private static void removeStaleApplications(GitOpsLayout tree, KubernetesApi api, StepContext context)
             throws ProblemException, InterruptedException {

@@ -2,7 +2,7 @@
 package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -24,8 +24,9 @@ import java.util.Set;
 /**
  * Enables automatic sync and self-healing, and creates the root Application (app of apps). Nothing is pruned.
  *
- * <p>The running pods are recorded in the cluster just before and must be the same afterwards, except for workloads
- * that the user changed in Git, which Argo CD applies at this point.
+ * <p>The step verifies that this restarts no pod: it records the running pods in the cluster beforehand and compares
+ * them afterwards. Workloads that the user changed in Git are exempt, because Argo CD applies those changes at this
+ * point.
  */
 final class EnableAutoSyncStep implements Step {
     private final StepInfo info;
@@ -65,28 +66,28 @@ final class EnableAutoSyncStep implements Step {
         if (!changes.isEmpty()) {
             return new ProbeResult.Needed(MessageKey.AUTO_SYNC_DISABLED.of(changes.size()), changes);
         }
-        PodSnapshot snapshot = PodSnapshot.load(api);
+        PodRestartSnapshot snapshot = PodRestartSnapshot.load(api);
         if (context.wasApplied()) {
-            List<String> restarted = snapshot.findRestarted(PodSnapshot.capture(api, namespaces(tree)));
+            List<String> restarted = snapshot.findRestarted(PodRestartSnapshot.capture(api, namespaces(tree)));
             if (!restarted.isEmpty()) {
                 return new ProbeResult.Impossible(
                         Problem.blocking(ProblemCode.ARGO_RESTARTED, Map.of("pods", String.join(", ", restarted))));
             }
         }
         return waiting.isEmpty()
-                ? ProbeResult.satisfied(Message.list(
+                ? ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.APPLICATIONS_HEALTHY.of(syncedCount),
                         context.wasApplied() && snapshot.count() > 0
                                 ? MessageKey.PODS_NOT_RESTARTED.of(snapshot.count())
-                                : Message.EMPTY))
-                : ProbeResult.needed(Message.clauses(waiting));
+                                : LocalizableMessage.EMPTY))
+                : ProbeResult.needed(LocalizableMessage.clauses(waiting));
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         GitOpsLayout tree = treeBuilder.build(context);
         KubernetesApi api = treeBuilder.api(context);
-        api.apply(PodSnapshot.capture(api, namespaces(tree))
+        api.apply(PodRestartSnapshot.capture(api, namespaces(tree))
                 .withoutPodsOf(treeBuilder.findUserModified(tree), api)
                 .toManifest());
         for (GitOpsLayout.Component part : tree.components()) {

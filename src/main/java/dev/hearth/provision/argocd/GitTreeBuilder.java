@@ -6,7 +6,7 @@ import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -20,7 +20,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.manifest.GitManaged;
+import dev.hearth.provision.manifest.GitManifestSource;
 import dev.hearth.provision.manifest.NewerVersionCheck;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.support.Parallel;
@@ -46,7 +46,7 @@ final class GitTreeBuilder {
 
     private final List<GitOpsApplication> applications;
     private final List<Step> steps;
-    private final PlannedRepository repository;
+    private final PlannedGitRepository repository;
     private final ClusterSpec spec;
     private final StepPorts ports;
 
@@ -59,7 +59,7 @@ final class GitTreeBuilder {
     GitTreeBuilder(
             List<GitOpsApplication> applications,
             List<Step> steps,
-            PlannedRepository repository,
+            PlannedGitRepository repository,
             ClusterSpec spec,
             StepPorts ports) {
         this.applications = List.copyOf(applications);
@@ -73,7 +73,7 @@ final class GitTreeBuilder {
         KubernetesApi api = api(context);
         Map<String, Map<ObjectRef, KubernetesManifest>> components = new LinkedHashMap<>();
         for (Step step : gitManagedSteps()) {
-            for (KubernetesManifest manifest : ((GitManaged) step).manifests(context)) {
+            for (KubernetesManifest manifest : ((GitManifestSource) step).manifests(context)) {
                 if (ArgoCdManifests.isTracked(manifest.ref())) {
                     objectsOf(
                                     components,
@@ -150,12 +150,13 @@ final class GitTreeBuilder {
     }
 
     /** Returns the steps that are no longer satisfied, each with the reason. */
-    List<Message> findUnsatisfiedSteps(StepContext context) throws ProblemException, InterruptedException {
+    List<LocalizableMessage> findUnsatisfiedSteps(StepContext context) throws ProblemException, InterruptedException {
         return Parallel.map(gitManagedSteps(), step -> {
                     ProbeResult result = step.probe(context);
                     return result instanceof ProbeResult.Satisfied
-                            ? Optional.<Message>empty()
-                            : Optional.of(Message.join(": ", step.info().id(), result.summary()));
+                            ? Optional.<LocalizableMessage>empty()
+                            : Optional.of(
+                                    LocalizableMessage.join(": ", step.info().id(), result.summary()));
                 })
                 .stream()
                 .flatMap(Optional::stream)
@@ -163,13 +164,14 @@ final class GitTreeBuilder {
     }
 
     /**
-     * Returns the steps whose manifests go into the repository. The unseal check is excluded: it needs values that a
-     * later run may not have, so its SealedSecret is read from the cluster.
+     * Returns the steps whose manifests go into the repository. The step that tests Sealed Secrets decryption is
+     * excluded: building its manifest needs values that a later run may not have, so its SealedSecret is read from the
+     * cluster instead.
      */
     private List<Step> gitManagedSteps() {
         return steps.stream()
-                .filter(step ->
-                        step instanceof GitManaged && hasApplication(step.info().component()))
+                .filter(step -> step instanceof GitManifestSource
+                        && hasApplication(step.info().component()))
                 .filter(step -> !step.info().id().equals(PlatformStepIds.UNSEAL_CHECK))
                 .toList();
     }

@@ -47,7 +47,8 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
      *
      * @param writes the files to write, including the index itself
      * @param userModified managed files that the user changed and that Hearth would otherwise update
-     * @param images those of the kept files that lack planned images, each followed by the missing images
+     * @param images the user-modified files that lack container images from the plan, each path followed by the missing
+     *     images
      */
     record Changes(
             SortedMap<String, String> writes, List<String> removals, List<String> userModified, List<String> images) {
@@ -59,7 +60,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
             return writes.isEmpty() && removals.isEmpty();
         }
 
-        /** Returns the same changes, and also removes each of the given files that is not written. */
+        /** Returns a copy that has the same writes and removes every one of the given files that it does not write. */
         Changes replacing(List<String> branchFiles) {
             return new Changes(
                     writes,
@@ -76,7 +77,8 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
      *
      * @param desired all files that Hearth manages
      * @param branchFiles all files in the branch
-     * @param upgraded matches paths that are of a newer version than desired; they and their index entries are kept
+     * @param upgraded matches the paths of components that run a newer version than the plan; those files and their
+     *     index entries are kept
      */
     Changes computeChanges(Map<String, String> desired, Map<String, String> branchFiles, Predicate<String> upgraded) {
         SortedMap<String, String> writes = new TreeMap<>();
@@ -133,7 +135,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
         return missing.isEmpty() ? List.of() : List.of(path + " " + missing);
     }
 
-    /** Returns the state of a file whose object is to be updated. */
+    /** Returns the state of the file for an object that is to be updated. */
     GitOpsRepository.FileState stateForUpdate(String path, String desired, Map<String, String> branchFiles) {
         Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(Sha256::hexOf);
         if (actual.filter(Sha256.hexOf(desired)::equals).isPresent()) {
@@ -153,7 +155,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
         return writes;
     }
 
-    /** Returns the state of a file whose object is to be removed. */
+    /** Returns the state of the file for an object that is to be removed. */
     GitOpsRepository.FileState stateForRemoval(String path, Map<String, String> branchFiles) {
         Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(Sha256::hexOf);
         if (actual.isEmpty()) {

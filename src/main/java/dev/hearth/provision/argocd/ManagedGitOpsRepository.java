@@ -21,10 +21,10 @@ import java.util.stream.Collectors;
 
 /** Commits plan changes to the repository that Hearth wrote earlier. Files that the user changed are kept. */
 final class ManagedGitOpsRepository implements GitOpsRepository {
-    private final PlannedRepository repository;
+    private final PlannedGitRepository repository;
     private final String cluster;
 
-    ManagedGitOpsRepository(PlannedRepository repository, String cluster) {
+    ManagedGitOpsRepository(PlannedGitRepository repository, String cluster) {
         this.repository = repository;
         this.cluster = cluster;
     }
@@ -44,8 +44,8 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
     }
 
     /**
-     * Matches by file name. A missing object has no annotation that names its Application, and no object belongs to two
-     * Applications.
+     * Finds the objects' files by file name alone. An object that is missing from the cluster has no annotation that
+     * names its Application, and the file name is unambiguous because no object belongs to two Applications.
      */
     @Override
     public Set<ObjectRef> removed(List<ObjectRef> objects) throws ProblemException, InterruptedException {
@@ -106,7 +106,10 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
         }
     }
 
-    /** Reads the file index. It is empty in another cluster's branch, where this cluster must not change anything. */
+    /**
+     * Reads the index of Hearth's files. Returns an empty index if the branch belongs to another cluster, so that
+     * nothing in that branch is changed.
+     */
     private ManagedFileIndex readIndex(SortedMap<String, String> files) {
         return ManagedFileIndex.read(files, cluster).orElse(ManagedFileIndex.empty(cluster));
     }
@@ -124,8 +127,8 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
     }
 
     /**
-     * Returns the file content as the tree has it. A SealedSecret is stored in the form in which it is read back from
-     * the cluster.
+     * Returns the content of an object's file, as {@link GitTreeBuilder} would produce it. A SealedSecret is stored in
+     * the form in which it is read back from the cluster.
      */
     private static String content(KubernetesManifest desired) {
         boolean sealed = desired.ref().kind().equals(SealedSecretSpec.KIND);

@@ -42,7 +42,7 @@ public record PasswordFile(Path path) {
         }
     }
 
-    /** Deletes the file once the user has taken the password. */
+    /** Deletes the file once the user has saved the password elsewhere. */
     public void delete() throws ProblemException {
         try {
             Files.deleteIfExists(path);

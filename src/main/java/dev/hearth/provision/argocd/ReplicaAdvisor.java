@@ -7,13 +7,16 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Finds replica increases that make sense with three nodes in the plan's repository, and commits them on request. */
+/**
+ * Searches the plan's Git repository for replica counts that should be raised once the cluster has three nodes, and
+ * commits the increases on request.
+ */
 public final class ReplicaAdvisor {
     private ReplicaAdvisor() {}
 
@@ -21,10 +24,10 @@ public final class ReplicaAdvisor {
      * Returns the suggestions. There are none with fewer than three nodes. Without a repository, only Argo CD is
      * considered.
      */
-    public static List<ReplicaIncrease> findSuggestions(ClusterSpec spec, ExternalServices services)
+    public static List<ReplicaIncrease> findSuggestions(ClusterSpec spec, DnsGitAndRecoveryPorts services)
             throws ProblemException, InterruptedException {
         List<ReplicaIncrease> suggestions = new ArrayList<>();
-        Optional<PlannedRepository> repository = findRepository(spec, services);
+        Optional<PlannedGitRepository> repository = findRepository(spec, services);
         if (repository.isPresent()) {
             try (GitRemote git = repository.get().open()) {
                 suggestions.addAll(
@@ -38,15 +41,15 @@ public final class ReplicaAdvisor {
     }
 
     /**
-     * Commits the increase on the current head of the branch, never with force.
+     * Commits the increase on the current head of the branch, without force-pushing.
      *
-     * @param kind an increase in the user's files; Argo CD's replicas follow the plan instead
+     * @param kind which of the user's files to change; not Argo CD, whose replica count is set by the plan
      * @return the commit, or empty if no file specifies two replicas any more
      * @throws ProblemException as {@link GitRemote}
      */
-    public static Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target kind, ExternalServices services)
+    public static Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target kind, DnsGitAndRecoveryPorts services)
             throws ProblemException, InterruptedException {
-        Optional<PlannedRepository> repository = findRepository(spec, services);
+        Optional<PlannedGitRepository> repository = findRepository(spec, services);
         if (repository.isEmpty()) {
             return Optional.empty();
         }
@@ -69,17 +72,19 @@ public final class ReplicaAdvisor {
         return switch (kind) {
             case POSTGRES -> "Scale PostgreSQL to three instances";
             case VOLUMES -> "Use three replicas for new volumes";
-            case ARGOCD -> throw new IllegalArgumentException("a run writes Hearth's own files");
+            case ARGOCD ->
+                throw new IllegalArgumentException(
+                        "Argo CD replicas are changed by applying the plan, not by a direct commit");
         };
     }
 
-    private static Optional<PlannedRepository> findRepository(ClusterSpec spec, ExternalServices services) {
+    private static Optional<PlannedGitRepository> findRepository(ClusterSpec spec, DnsGitAndRecoveryPorts services) {
         PlatformSpec platform = spec.platform();
         return platform == null
                         || platform.git() instanceof GitTarget.None
                         || spec.nodes().size() < ReplicaIncrease.MIN_NODES
                 ? Optional.empty()
-                : Optional.of(new PlannedRepository(
+                : Optional.of(new PlannedGitRepository(
                         platform.git(),
                         services.git(),
                         services.recoveryStorage().folder()));

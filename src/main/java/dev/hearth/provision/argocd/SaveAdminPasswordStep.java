@@ -3,7 +3,7 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -27,8 +27,8 @@ import java.util.Optional;
  * find it.
  *
  * <p>The password is saved locally before the Secret is deleted, so an interrupted run loses nothing. The file has mode
- * 0600 and is in the cluster folder, next to a kubeconfig that has more privileges. It is deleted once the user has
- * taken the password. If the user has changed the password, there is no Secret and nothing to do.
+ * 0600 and is in the cluster folder, next to a kubeconfig that has more privileges. The file is deleted once the user
+ * has saved the password elsewhere. If the user has changed the password, there is no Secret and nothing to do.
  */
 final class SaveAdminPasswordStep implements Step {
     private final StepInfo info;
@@ -68,12 +68,12 @@ final class SaveAdminPasswordStep implements Step {
         return new ProbeResult.Satisfied(
                 saved.map(password -> StepOutputs.of(PlatformOutputKeys.ADMIN_PASSWORD, password))
                         .orElse(StepOutputs.none()),
-                Message.list(
+                LocalizableMessage.list(
                         MessageKey.REMOVED.of(ArgoCdManifests.INITIAL_PASSWORD),
                         saved.isPresent()
                                 ? MessageKey.PASSWORD_SAVED.of(
                                         String.valueOf(file.path().getFileName()))
-                                : Message.EMPTY));
+                                : LocalizableMessage.EMPTY));
     }
 
     @Override

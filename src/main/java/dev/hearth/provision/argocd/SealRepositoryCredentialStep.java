@@ -25,11 +25,11 @@ import java.util.TreeSet;
 /** Gives Argo CD its repository credential as a SealedSecret. The probe inspects the decrypted Secret. */
 final class SealRepositoryCredentialStep implements Step {
     private final ApplyManifestsStep delegate;
-    private final PlannedRepository repository;
+    private final PlannedGitRepository repository;
     private final ClusterSpec spec;
     private final StepPorts ports;
 
-    SealRepositoryCredentialStep(StepInfo info, PlannedRepository repository, ClusterSpec spec, StepPorts ports) {
+    SealRepositoryCredentialStep(StepInfo info, PlannedGitRepository repository, ClusterSpec spec, StepPorts ports) {
         this.repository = repository;
         this.delegate = SecretSealing.step(info, context -> desiredSecret(repository), spec, ports);
         this.spec = spec;
@@ -53,7 +53,8 @@ final class SealRepositoryCredentialStep implements Step {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        // Open the API first: requesting the credential generates a key, unless the cluster already has one.
+        // Connect to the API first. Reading the repository credential generates a deploy key if the cluster does not
+        // have one yet.
         KubernetesApi api = ports.openApiAtVip(spec, context);
         SealedSecretSpec desired = desiredSecret(repository);
         Optional<LiveObject> secret = api.objects().get(desired.secretRef());
@@ -68,7 +69,7 @@ final class SealRepositoryCredentialStep implements Step {
         delegate.apply(context);
     }
 
-    private static SealedSecretSpec desiredSecret(PlannedRepository repository) throws ProblemException {
+    private static SealedSecretSpec desiredSecret(PlannedGitRepository repository) throws ProblemException {
         try (GitRemote git = repository.open()) {
             return ArgoCdManifests.repositorySecret(repository.url(), git.readCredential());
         }

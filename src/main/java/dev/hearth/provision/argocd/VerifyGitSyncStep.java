@@ -4,7 +4,7 @@ package dev.hearth.provision.argocd;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -40,9 +40,9 @@ final class VerifyGitSyncStep implements Step {
     private static final int MAX_POLLS = 180;
     private final StepInfo info;
     private final GitTreeBuilder treeBuilder;
-    private final PlannedRepository repository;
+    private final PlannedGitRepository repository;
 
-    VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedRepository repository) {
+    VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRepository repository) {
         this.info = info;
         this.treeBuilder = treeBuilder;
         this.repository = repository;
@@ -68,11 +68,11 @@ final class VerifyGitSyncStep implements Step {
                 .get(ArgoCdManifests.application(GitOpsLayout.ROOT))
                 .map(root -> root.stringMap("metadata", "annotations").get(VERIFIED_ANNOTATION));
         if (verifiedCommit.isPresent() && context.wasApplied()) {
-            // This also records what Argo CD wrote into the objects, so that the next probe need not compare them
-            // again.
-            List<Message> unsatisfied = treeBuilder.findUnsatisfiedSteps(context);
+            // Probing the steps also caches the objects as Argo CD left them, so that the next probe need not compare
+            // them again.
+            List<LocalizableMessage> unsatisfied = treeBuilder.findUnsatisfiedSteps(context);
             if (!unsatisfied.isEmpty()) {
-                return ProbeResult.needed(Message.clauses(unsatisfied));
+                return ProbeResult.needed(LocalizableMessage.clauses(unsatisfied));
             }
         }
         return verifiedCommit
@@ -131,7 +131,7 @@ final class VerifyGitSyncStep implements Step {
                 return;
             }
             context.reportProgress(
-                    (double) (completedPolls + poll) / (2 * MAX_POLLS), Message.verbatim(target.toString()));
+                    (double) (completedPolls + poll) / (2 * MAX_POLLS), LocalizableMessage.verbatim(target.toString()));
             context.sleep(POLL_INTERVAL);
         }
         String summary = CreateApplicationsStep.findApplication(api, APPLICATION)

@@ -2,7 +2,7 @@
 package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.checksum.Sha256;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.platform.GitOwnershipMarker;
@@ -22,22 +22,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Writes the manifest tree in one commit and pushes it, never with force.
+ * Writes the manifest tree in one commit and pushes it, without force.
  *
- * <p>If the branch has unrelated files or belongs to another cluster, the step writes to a branch of its own and asks
- * the user what to do. Files that the user changed are kept; Hearth's other changes are written alongside them.
+ * <p>If the requested branch has unrelated files or belongs to another cluster, the step writes to a separate branch
+ * and asks the user what to do. Files that the user changed are kept; Hearth's other changes are written alongside
+ * them.
  */
 final class WriteRepositoryStep implements Step {
     private static final String OWN_BRANCH_PREFIX = "hearth/";
     private static final int SHORT_COMMIT_LENGTH = 8;
     private final StepInfo info;
     private final GitTreeBuilder treeBuilder;
-    private final PlannedRepository repository;
+    private final PlannedGitRepository repository;
     private final String cluster;
     private final String readme;
 
     WriteRepositoryStep(
-            StepInfo info, GitTreeBuilder treeBuilder, PlannedRepository repository, String cluster, String readme) {
+            StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRepository repository, String cluster, String readme) {
         this.info = info;
         this.treeBuilder = treeBuilder;
         this.repository = repository;
@@ -76,10 +77,10 @@ final class WriteRepositoryStep implements Step {
                     state.head().map(id -> id.substring(0, SHORT_COMMIT_LENGTH)).orElse("-");
             List<String> customized = List.copyOf(state.changes().userModified());
             List<String> images = List.copyOf(state.changes().images());
-            Message message = Message.list(
+            LocalizableMessage message = LocalizableMessage.list(
                     MessageKey.REPOSITORY_UP_TO_DATE.of(tree.files().size(), state.branch(), commit),
-                    customized.isEmpty() ? Message.EMPTY : MessageKey.KEPT_CUSTOMIZED.of(customized),
-                    images.isEmpty() ? Message.EMPTY : MessageKey.IMAGE_DRIFT.of(images));
+                    customized.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.KEPT_CUSTOMIZED.of(customized),
+                    images.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.IMAGE_DRIFT.of(images));
             return images.isEmpty()
                     ? ProbeResult.satisfied(message)
                     : ProbeResult.satisfied(message, new StepFact.ImageDrift(String.join(", ", images)));
@@ -151,8 +152,8 @@ final class WriteRepositoryStep implements Step {
             SortedMap<String, String> baseFiles = git.initialFiles();
             boolean baseIsOtherCluster =
                     GitOwnershipMarker.findOtherOwner(baseFiles, cluster).isPresent();
-            // Argo CD would apply unrelated files in the folders that it syncs. None of another cluster's files are
-            // useful.
+            // Remove unrelated files from the folders that Argo CD syncs, because it would apply them. If the base
+            // branch belongs to another cluster, remove all of its files.
             changes = ManagedFileIndex.read(baseFiles, cluster).isPresent()
                     ? changes
                     : changes.replacing(baseFiles.keySet().stream()

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Deletes challenges that were started with another DNS provider, whose cleanup credential has been replaced.
+ * Deletes ACME challenges that were started with a previous DNS provider. cert-manager cannot clean them up, because
+ * that provider's credential has been replaced.
  *
  * <p>A pending order may recreate its challenge from an issuer that still has the old settings, and cert-manager
  * processes the oldest challenge first. The new challenge must therefore exist before the old ones are deleted.

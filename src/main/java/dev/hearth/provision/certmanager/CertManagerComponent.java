@@ -8,7 +8,7 @@ import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -18,12 +18,12 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.CertManagerManifests;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -65,7 +65,7 @@ public final class CertManagerComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.toleratingCertificateFailure(
+        return InstallOrderEdges.toleratingCertificateFailure(
                 spec, PlatformStepIds.CERTIFICATE, PlatformStepIds.CERT_MANAGER_WEBHOOK);
     }
 
@@ -87,7 +87,7 @@ public final class CertManagerComponent implements Component {
         Optional<LiveObject> found = context.api().objects().get(CertManagerManifests.WILDCARD);
         if (found.isEmpty()) {
             return context.managed() && context.running()
-                    ? HealthFindings.of(Message.EMPTY, List.of(wildcardNotReady("NotFound")))
+                    ? HealthFindings.of(LocalizableMessage.EMPTY, List.of(wildcardNotReady("NotFound")))
                     : HealthFindings.NONE;
         }
         LiveObject certificate = found.get();
@@ -97,18 +97,18 @@ public final class CertManagerComponent implements Component {
                 .filter(ready -> !ready.isTrue())
                 .ifPresent(
                         ready -> problems.add(wildcardNotReady(ready.reason()).withDetail(ready.message())));
-        Optional<LocalDate> overdue = CertificateRenewal.findExpiryIfOverdue(certificate, context.now());
+        Optional<LocalDate> overdue = OverdueRenewalCheck.findExpiryIfOverdue(certificate, context.now());
         overdue.ifPresent(expiry ->
                 problems.add(Problem.warning(ProblemCode.WILDCARD_RENEWAL_OVERDUE, Map.of("date", expiry.toString()))
                         .withDetail(certificate
                                 .condition("Issuing")
                                 .map(LiveObject.Condition::message)
                                 .orElse(""))));
-        Message validity = certificate
+        LocalizableMessage validity = certificate
                 .text("status", "notAfter")
                 .map(notAfter ->
                         MessageKey.VALID_UNTIL.of(LocalDate.ofInstant(Instant.parse(notAfter), ZoneOffset.UTC)))
-                .orElse(Message.EMPTY);
+                .orElse(LocalizableMessage.EMPTY);
         return new HealthFindings(
                 validity,
                 problems,

@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.CertificateSource;
@@ -21,7 +21,7 @@ import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
@@ -58,7 +58,7 @@ final class CertManagerSteps {
             Releases releases,
             List<Edge> after,
             StepPorts ports,
-            ExternalServices services) {
+            DnsGitAndRecoveryPorts services) {
         List<Step> steps = new ArrayList<>();
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).file("manifest"));
@@ -83,7 +83,7 @@ final class CertManagerSteps {
                 Duration.ofSeconds(5),
                 MessageKey.DRY_RUN.of(CertManagerManifests.webhookTestObject().ref()),
                 Edge.hard(PlatformStepIds.CERT_MANAGER, "webhook"));
-        // Fallback for an exported script, for which the DNS test has not run.
+        // Used to decide on public resolvers when there is no DNS test result, as in an exported script.
         boolean isPublicCa = platform.certificates() instanceof Acme acme
                 && acme.servers().caaIdentifier().isPresent();
         steps.add(new ApplyManifestsStep(
@@ -118,12 +118,12 @@ final class CertManagerSteps {
     }
 
     private static List<Step> acmeSteps(
-            ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports, ExternalServices services) {
+            ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports, DnsGitAndRecoveryPorts services) {
         StepInfo credential = info(
                 PlatformStepIds.DNS_CREDENTIAL,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                Message.verbatim(AcmeIssuerManifests.CREDENTIAL.toString()),
+                LocalizableMessage.verbatim(AcmeIssuerManifests.CREDENTIAL.toString()),
                 Edge.hard(PlatformStepIds.SEALED_SECRETS, "unseal"),
                 Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace"));
         List<Step> steps = new ArrayList<>();
@@ -139,13 +139,13 @@ final class CertManagerSteps {
                 PlatformStepIds.STAGING_CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(100),
-                Message.verbatim(CertManagerManifests.STAGING.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.STAGING.toString()),
                 edges.toArray(Edge[]::new));
         StepInfo production = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(100),
-                Message.verbatim(CertManagerManifests.WILDCARD.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
                 Edge.hard(PlatformStepIds.STAGING_CERTIFICATE, "staging"));
         DesiredCertificate stagingCertificate = new DesiredCertificate(
                 prepend(
@@ -179,14 +179,18 @@ final class CertManagerSteps {
     }
 
     private static Optional<Step> restoreStep(
-            ObjectRef issuer, ClusterSpec spec, PlatformSpec platform, StepPorts ports, ExternalServices services) {
+            ObjectRef issuer,
+            ClusterSpec spec,
+            PlatformSpec platform,
+            StepPorts ports,
+            DnsGitAndRecoveryPorts services) {
         return Optional.ofNullable(platform.recovery().restore())
                 .map(kit -> new RestoreIssuerSecretsStep(
                         info(
                                 PlatformStepIds.ACME_ACCOUNTS,
                                 Duration.ofMinutes(2),
                                 Duration.ofSeconds(3),
-                                Message.verbatim(kit),
+                                LocalizableMessage.verbatim(kit),
                                 Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace")),
                         issuer,
                         Path.of(kit),
@@ -196,7 +200,7 @@ final class CertManagerSteps {
     }
 
     private static List<Step> privateCaSteps(
-            ClusterSpec spec, PlatformSpec platform, StepPorts ports, ExternalServices services) {
+            ClusterSpec spec, PlatformSpec platform, StepPorts ports, DnsGitAndRecoveryPorts services) {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(PlatformStepIds.CERT_MANAGER_WEBHOOK, "webhook")));
         Optional<Step> restoreStep = restoreStep(PrivateCaManifests.ISSUER, spec, platform, ports, services);
         restoreStep.ifPresent(step -> edges.add(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account")));
@@ -204,13 +208,13 @@ final class CertManagerSteps {
                 PlatformStepIds.PRIVATE_CA,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                Message.verbatim(PrivateCaManifests.CERTIFICATE.toString()),
+                LocalizableMessage.verbatim(PrivateCaManifests.CERTIFICATE.toString()),
                 edges.toArray(Edge[]::new));
         StepInfo certificate = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                Message.verbatim(CertManagerManifests.WILDCARD.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
                 Edge.hard(PlatformStepIds.PRIVATE_CA, "authority"));
         DesiredCertificate caCertificate = new DesiredCertificate(
                 PrivateCaManifests.manifests(spec.name()),
@@ -251,7 +255,7 @@ final class CertManagerSteps {
     }
 
     private static StepInfo info(
-            StepId id, Duration timeout, Duration expectedDuration, Message pollTarget, Edge... edges) {
+            StepId id, Duration timeout, Duration expectedDuration, LocalizableMessage pollTarget, Edge... edges) {
         return StepInfos.onCluster(
                 id,
                 COMPONENT,

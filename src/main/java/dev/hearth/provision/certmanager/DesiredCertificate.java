@@ -4,7 +4,7 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.YamlDocuments;
@@ -61,15 +61,15 @@ record DesiredCertificate(
     }
 
     /** Describes the certificate's name, issuer, expiry, renewal date and use of the rate limit. */
-    Message evidence(LiveObject object) {
-        return Message.list(
+    LocalizableMessage evidence(LiveObject object) {
+        return LocalizableMessage.list(
                 MessageKey.ISSUED_BY.of(object.ref(), issuer.name()),
                 object.text("status", "notAfter")
                         .map(time -> MessageKey.VALID_UNTIL.of(time.substring(0, DATE_LENGTH))),
                 object.text("status", "renewalTime")
                         .map(time -> MessageKey.RENEWS_ON.of(time.substring(0, DATE_LENGTH))),
                 weeklyLimit == 0
-                        ? Message.EMPTY
+                        ? LocalizableMessage.EMPTY
                         : MessageKey.REVISION_AND_LIMIT.of(
                                 Math.max(1, object.number("status", "revision")), weeklyLimit));
     }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.checksum.Sha256;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -41,12 +41,13 @@ final class DnsTestResultStore {
         this.account = account;
     }
 
-    record TestResult(Message evidence, boolean usePublicResolvers) {}
+    record TestResult(LocalizableMessage evidence, boolean usePublicResolvers) {}
 
     /**
-     * Returns the stored result if it matches.
+     * Returns the stored result if it is for the same account and credential.
      *
-     * @param credential empty in a dry run without a credential, in which case everything else must match
+     * @param credential empty in a dry run without a credential, in which case only the domain and provider settings
+     *     are compared
      */
     Optional<TestResult> find(Optional<Secret> credential) {
         Properties stored = new Properties();
@@ -66,7 +67,7 @@ final class DnsTestResultStore {
                 ? Optional.of(new TestResult(
                         stored.containsKey("servers")
                                 ? MessageKey.DNS_RECORD_VISIBLE.of(stored.getProperty("servers"))
-                                : Message.verbatim(stored.getProperty("evidence", "")),
+                                : LocalizableMessage.verbatim(stored.getProperty("evidence", "")),
                         Boolean.parseBoolean(stored.getProperty("asks-world"))))
                 : Optional.empty();
     }

@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -22,7 +22,7 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
-import dev.hearth.provision.manifest.GitManaged;
+import dev.hearth.provision.manifest.GitManifestSource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +32,11 @@ import java.util.Set;
  * Creates an issuer and a certificate from it.
  *
  * <p>A valid certificate is kept regardless of who requested it, because ACME servers enforce rate limits. A failed
- * issuance is restarted, because cert-manager itself backs off for an hour or more after a failure. The same applies to
- * a renewal: the certificate stays Ready until it expires, and its Secret is served while the next one is requested.
+ * issuance is restarted, because cert-manager itself backs off for an hour or more after a failure. A failed renewal is
+ * restarted too, although the certificate stays Ready until it expires; its Secret is still served while the next
+ * certificate is requested.
  */
-final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
+final class IssueCertificateStep implements Step, GitManifestSource, ScriptExportable {
     private final ApplyManifestsStep objects;
     private final DesiredCertificate desired;
     private final ClusterSpec spec;
@@ -82,22 +83,25 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
         if (certificate.isEmpty()) {
             return found;
         }
-        Message evidence = desired.evidence(certificate.get());
-        // If the user removed the certificate from Git only, this step cannot restart its issuance.
-        if (CertificateRenewal.findExpiryIfOverdue(certificate.get(), context.now())
+        LocalizableMessage evidence = desired.evidence(certificate.get());
+        // If the user removed the Certificate from Git but not from the cluster, this step cannot restart its issuance,
+        // because the object would not be recreated.
+        if (OverdueRenewalCheck.findExpiryIfOverdue(certificate.get(), context.now())
                         .isEmpty()
                 || objects.findRemovedByUser(context).contains(desired.certificate())) {
             return ProbeResult.satisfied(evidence);
         }
-        CertificateIssuance issuance = CertificateIssuance.of(certificate.get(), live);
+        CertificateIssuanceStatus issuance = CertificateIssuanceStatus.of(certificate.get(), live);
         Optional<Problem> cause = issuance.findFailure()
                 .flatMap(message -> desired.errorClassifier().flatMap(classifier -> classifier.classify(message)));
         return new ProbeResult.Drifted(
-                Message.list(
+                LocalizableMessage.list(
                         evidence,
-                        MessageKey.RENEWAL_OVERDUE.of(Message.list(
+                        MessageKey.RENEWAL_OVERDUE.of(LocalizableMessage.list(
                                 cause.map(problem -> problem.code().id()),
-                                issuance.findFailure().map(Message::verbatim).orElseGet(issuance::summary)))),
+                                issuance.findFailure()
+                                        .map(LocalizableMessage::verbatim)
+                                        .orElseGet(issuance::summary)))),
                 List.of(new PlannedChange(
                         PlannedChange.Verb.CREATE, desired.certificate().toString(), "cluster")));
     }
@@ -116,7 +120,8 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         KubernetesObjects live = api(context).objects();
-        // Objects that the user removed from Git only would not be recreated.
+        // Do not delete objects that the user removed from Git but not from the cluster, because they would not be
+        // recreated.
         Set<ObjectRef> removedByUser = objects.findRemovedByUser(context);
         Optional<String> issuerError = live.get(desired.issuer())
                 .flatMap(found -> found.condition("Ready"))
@@ -128,26 +133,27 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
         if (solverChanged) {
             live.delete(desired.secret());
         }
-        Optional<CertificateIssuance> issuance = certificate.isPresent()
-                ? Optional.of(CertificateIssuance.of(certificate.get(), live))
+        Optional<CertificateIssuanceStatus> issuance = certificate.isPresent()
+                ? Optional.of(CertificateIssuanceStatus.of(certificate.get(), live))
                 : Optional.empty();
-        boolean failed = issuance.flatMap(CertificateIssuance::findFailure).isPresent()
+        boolean failed = issuance.flatMap(CertificateIssuanceStatus::findFailure)
+                        .isPresent()
                 && findUnmetCondition(desired, live, false, context.now()).isPresent();
         boolean renewalOverdue = certificate
-                        .flatMap(found -> CertificateRenewal.findExpiryIfOverdue(found, context.now()))
+                        .flatMap(found -> OverdueRenewalCheck.findExpiryIfOverdue(found, context.now()))
                         .isPresent()
                 && issuance.filter(pending -> pending.isInProgress(context.now()))
                         .isEmpty();
         Optional<String> accountError = issuerError
                 .or(() -> failed || renewalOverdue
-                        ? issuance.flatMap(CertificateIssuance::findFailure)
+                        ? issuance.flatMap(CertificateIssuanceStatus::findFailure)
                         : Optional.empty())
                 .filter(this::isAccountError);
         if ((issuerError.isPresent() || accountError.isPresent()) && !removedByUser.contains(desired.issuer())) {
             context.log(MessageKey.RECREATING.of(desired.issuer()));
             live.delete(desired.issuer());
             if (accountError.filter(AcmeErrorClassifier::isDeadAccount).isPresent()) {
-                // cert-manager registers with any key that it finds.
+                // Delete the rejected account key. Otherwise cert-manager would try to register with it again.
                 context.log(MessageKey.DELETING.of(AcmeIssuerManifests.accountKeySecret(desired.issuer())));
                 live.delete(AcmeIssuerManifests.accountKeySecret(desired.issuer()));
             }
@@ -177,9 +183,10 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
     /**
      * Returns the first unmet condition, in cert-manager's terms.
      *
-     * @param strict whether a failure happened in this run and is therefore a problem; applying clears an earlier one
+     * @param strict whether this run has applied the step, in which case a failure is new and is thrown as a problem. A
+     *     failure from before the run is not thrown, because applying clears it
      */
-    private static Optional<Message> findUnmetCondition(
+    private static Optional<LocalizableMessage> findUnmetCondition(
             DesiredCertificate desired, KubernetesObjects objects, boolean strict, Instant now)
             throws ProblemException, InterruptedException {
         Optional<LiveObject> issuer = objects.get(desired.issuer());
@@ -192,7 +199,7 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
                         .flatMap(classifier ->
                                 classifier.classify(registered.get().message())));
             }
-            return Optional.of(Message.words(
+            return Optional.of(LocalizableMessage.words(
                     desired.issuer(),
                     registered.map(LiveObject.Condition::toString).orElse("Ready=Unknown")));
         }
@@ -202,14 +209,14 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
         }
         if (isCurrent(certificate.get(), certificate.get().condition("Ready"))
                 && (!strict
-                        || CertificateRenewal.findExpiryIfOverdue(certificate.get(), now)
+                        || OverdueRenewalCheck.findExpiryIfOverdue(certificate.get(), now)
                                 .isEmpty())) {
             boolean issued = objects.get(desired.secret())
                     .filter(desired::isIssuedByThisIssuer)
                     .isPresent();
             return issued ? Optional.empty() : Optional.of(MessageKey.OTHER_ISSUER.of(desired.secret()));
         }
-        CertificateIssuance issuance = CertificateIssuance.of(certificate.get(), objects);
+        CertificateIssuanceStatus issuance = CertificateIssuanceStatus.of(certificate.get(), objects);
         Optional<String> failure = issuance.findFailure();
         if (strict && failure.isPresent()) {
             throwIfPresent(desired.errorClassifier()

@@ -4,7 +4,7 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes what the previous certificate source needed after the plan has switched to another: issuers, their supporting
- * objects and the DNS credential. Anything that one of the user's certificates still uses is kept. So are ACME accounts
- * and the CA key, which cannot be recovered.
+ * After the plan has switched to another certificate source, removes the previous source's issuers, their supporting
+ * objects and the DNS credential. Anything that one of the user's certificates still uses is kept. ACME account keys
+ * and the private CA's key are kept too, because they could not be recovered.
  */
 final class RemoveUnusedIssuersStep implements Step {
     private final StepInfo info;
@@ -56,11 +56,11 @@ final class RemoveUnusedIssuersStep implements Step {
             return new ProbeResult.Needed(
                     MessageKey.UNUSED_OBJECTS.of(prunePlan.rows().size()), prunePlan.changes());
         }
-        return ProbeResult.satisfied(Message.list(
+        return ProbeResult.satisfied(LocalizableMessage.list(
                 MessageKey.NOTHING_TO_REMOVE.of(),
-                inUse.isEmpty() ? Message.EMPTY : MessageKey.STILL_IN_USE.of(inUse),
+                inUse.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.STILL_IN_USE.of(inUse),
                 prunePlan.userModified().isEmpty()
-                        ? Message.EMPTY
+                        ? LocalizableMessage.EMPTY
                         : MessageKey.KEPT_CUSTOMIZED.of(prunePlan.userModified())));
     }
 

@@ -88,12 +88,12 @@ final class RestoreIssuerSecretsStep implements Step {
     }
 
     /**
-     * Returns the kit's objects that the cluster lacks. An existing issuer already has its Secret. If the certificate
-     * exists too, the kit is not opened, because it may be gone and its passphrase forgotten.
+     * Returns the recovery kit's objects that the cluster lacks. If the issuer exists, so does its Secret. If the
+     * certificate exists too, the kit is not opened, because the kit may be gone by now and its passphrase forgotten.
      */
     private List<KubernetesManifest> findMissing(KubernetesApi api) throws ProblemException, InterruptedException {
         boolean registered = api.objects().get(issuer).isPresent();
-        // A private CA can sign a new certificate immediately.
+        // With a private CA no certificate needs to be restored, because the CA can sign a new one immediately.
         boolean hasCertificate = issuer.equals(PrivateCaManifests.ISSUER)
                 || api.objects().get(TraefikManifests.CERTIFICATE).isPresent();
         if ((registered && hasCertificate)
@@ -103,7 +103,7 @@ final class RestoreIssuerSecretsStep implements Step {
         Optional<OpenedRecoveryKit> opened = OpenedRecoveryKit.open(kit, SecretRef.restorePassphrase(), storage);
         List<KubernetesManifest> fromKit = new ArrayList<>();
         if (opened.isPresent() && !registered) {
-            // Secrets of the user's own issuers belong in namespaces that do not exist yet.
+            // Skip the Secrets of the user's own issuers, because their namespaces do not exist yet.
             opened.get().manifests(OpenedRecoveryKit.ISSUERS).stream()
                     .filter(account -> account.ref().namespace().equals(CertManagerManifests.NAMESPACE))
                     .forEach(fromKit::add);

@@ -89,8 +89,8 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns whether the cluster's Secret contains this credential. If the user has not entered one, the expected data
-     * key is enough, because the credential may have been rotated.
+     * Returns whether the cluster's Secret contains the entered credential. If the user has not entered one, any value
+     * under the expected key is accepted, because the credential may have been rotated in the cluster.
      */
     static boolean containsCredential(LiveObject object, DnsProvider provider, Optional<Secret> entered) {
         return entered.map(credential -> desiredSecret(provider, credential).matchesSecret(object))

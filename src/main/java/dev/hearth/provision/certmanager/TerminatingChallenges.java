@@ -33,8 +33,8 @@ final class TerminatingChallenges {
     }
 
     /**
-     * Makes cert-manager retry immediately, as it does after any change to an object, and waits until it has. Only then
-     * is the reported status current.
+     * Makes cert-manager retry the cleanup immediately by modifying the challenge, and waits for that attempt. Until
+     * then, the challenge's status describes the previous attempt.
      */
     static void retryCleanup(DesiredCertificate desired, KubernetesObjects objects, StepContext context)
             throws ProblemException, InterruptedException {

@@ -2,7 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.problem.Problem;
@@ -23,7 +23,7 @@ import dev.hearth.port.DnsCredentialTester.Request;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.SecretStore;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.PlatformStepIds;
@@ -37,8 +37,8 @@ import java.util.Optional;
 /**
  * Verifies that the DNS credential can do what a DNS-01 challenge needs, before a cluster exists.
  *
- * <p>The result is stored locally, because the test record is deleted afterwards and a second run could not tell
- * otherwise. A computer without a stored result asks the cluster, if there is one.
+ * <p>The result is stored locally, because the test record is deleted afterwards and a second run could not otherwise
+ * tell that the test has passed. A computer without a stored result derives it from the cluster, if there is one.
  */
 final class TestDnsCredentialStep implements Step {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -48,10 +48,14 @@ final class TestDnsCredentialStep implements Step {
     private final DnsCredentialTester dnsTests;
     private final SecretStore secrets;
     private final DnsTestResultStore results;
-    private final ClusterDnsEvidence clusterEvidence;
+    private final DnsTestResultFromCluster clusterEvidence;
 
     TestDnsCredentialStep(
-            String domain, CertificateSource.Acme acme, ClusterSpec spec, StepPorts ports, ExternalServices services) {
+            String domain,
+            CertificateSource.Acme acme,
+            ClusterSpec spec,
+            StepPorts ports,
+            DnsGitAndRecoveryPorts services) {
         this.domain = domain;
         this.acme = acme;
         this.dnsTests = services.dnsTests();
@@ -59,13 +63,13 @@ final class TestDnsCredentialStep implements Step {
         this.results = new DnsTestResultStore(
                 services.recoveryStorage().folder().resolve("dns-rehearsal.properties"),
                 domain + " " + acme.provider().storedSettings());
-        this.clusterEvidence = new ClusterDnsEvidence(spec, ports);
+        this.clusterEvidence = new DnsTestResultFromCluster(spec, ports);
     }
 
     @Override
     public StepInfo info() {
         RetryPolicy retryPolicy = new RetryPolicy(
-                Message.verbatim("TXT " + recordName()),
+                LocalizableMessage.verbatim("TXT " + recordName()),
                 POLL_INTERVAL,
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(10),
@@ -106,7 +110,7 @@ final class TestDnsCredentialStep implements Step {
         }
         return credential.isEmpty()
                 ? new ProbeResult.Impossible(missingCredential())
-                : ProbeResult.needed(Message.verbatim("TXT " + recordName()), change());
+                : ProbeResult.needed(LocalizableMessage.verbatim("TXT " + recordName()), change());
     }
 
     @Override
@@ -134,7 +138,7 @@ final class TestDnsCredentialStep implements Step {
         context.log(outcome.evidence());
         Problem splitHorizon = outcome.splitHorizon();
         if (splitHorizon != null) {
-            context.log(Message.verbatim(splitHorizon.code().id() + " " + splitHorizon.args()));
+            context.log(LocalizableMessage.verbatim(splitHorizon.code().id() + " " + splitHorizon.args()));
         }
         results.write(credential, outcome);
     }

@@ -19,7 +19,7 @@ import dev.hearth.node.K3sCertificateExpiry;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepIds;
@@ -134,7 +134,7 @@ public final class AccessClusterStep implements Step {
         }
         StepOutputs outputs = tokens.get()
                 .with(OutputKeys.KUBECONFIG, kubeconfig.get())
-                .with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(server, true));
+                .with(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(server, true));
         return Optional.of(new ProbeResult.Satisfied(outputs, MessageKey.API_READY.of(server.name(), version)));
     }
 }

@@ -13,11 +13,11 @@ import dev.hearth.support.ShellQuoting;
 import java.util.Optional;
 
 /**
- * Checks whether an IP address that the cluster is about to announce is already in use. An IP conflict looks like
- * random failures.
+ * Checks whether an IP address that the cluster is about to announce is already in use. An IP conflict would cause
+ * failures that look random.
  *
- * <p>An address that the user has accepted is not checked: its device will be gone, or a router responds for unused
- * addresses (proxy ARP, RFC 1027).
+ * <p>An address whose conflict the user has accepted is not checked: either the other device is going to be removed, or
+ * a router responds for unused addresses (proxy ARP, RFC 1027).
  */
 public final class AddressConflictCheck {
     private AddressConflictCheck() {}
@@ -31,8 +31,8 @@ public final class AddressConflictCheck {
     }
 
     /**
-     * Does the same for an existing cluster, but ignores its own nodes, on which the previous announcer may still be
-     * running.
+     * Works like {@link #findMac} for an existing cluster, but ignores the cluster's own nodes, one of which may still
+     * be announcing the address.
      */
     public static Optional<String> findNonClusterMac(
             Ipv4 address, ClusterSpec spec, StepPorts ports, StepContext context)

@@ -3,7 +3,7 @@ package dev.hearth.provision.cluster;
 
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesObjects;
@@ -43,12 +43,12 @@ public record EvictablePods(List<LiveObject> pods) {
     }
 
     /** Describes what an eviction loses: files in emptyDir volumes, and pods that no controller recreates. */
-    public List<Message> permanentLosses() {
+    public List<LocalizableMessage> permanentLosses() {
         return pods.stream()
                 .filter(pod -> hasNoController(pod) || usesEmptyDir(pod))
-                .map(pod -> Message.list(
+                .map(pod -> LocalizableMessage.list(
                         pod.ref(),
-                        hasNoController(pod) ? MessageKey.NO_CONTROLLER.of() : Message.EMPTY,
+                        hasNoController(pod) ? MessageKey.NO_CONTROLLER.of() : LocalizableMessage.EMPTY,
                         usesEmptyDir(pod) ? "emptyDir" : ""))
                 .toList();
     }
@@ -62,8 +62,8 @@ public record EvictablePods(List<LiveObject> pods) {
                 .anyMatch(volume -> volume.content().containsKey("emptyDir"));
     }
 
-    public Message summary() {
-        return Message.abbreviate(pods.stream()
+    public LocalizableMessage summary() {
+        return LocalizableMessage.abbreviate(pods.stream()
                 .map(pod -> pod.ref().namespace() + "/" + pod.ref().name())
                 .toList());
     }

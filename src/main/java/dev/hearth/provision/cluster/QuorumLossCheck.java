@@ -32,12 +32,13 @@ public final class QuorumLossCheck {
     private QuorumLossCheck() {}
 
     /**
-     * Checks quorum after the API server was found not to be ready. A server without k3s may not have joined yet. If a
-     * local kubeconfig exists, however, the cluster was built earlier and the server is a member that lost its disk.
+     * Checks quorum after the API server was found not to be ready. A server without k3s normally does not count as a
+     * member, because it may not have joined yet. It does count if a local kubeconfig exists, because the cluster was
+     * then built earlier and the server has lost its disk.
      *
      * @param spec the cluster with all member servers
-     * @return QUORUM_LOST, with Retry.SOON because a server may be starting; empty if a majority is running, or no
-     *     server at all
+     * @return QUORUM_LOST, with Retry.SOON because a server may be starting; empty if a majority of the servers is
+     *     running, or if none is
      */
     public static Optional<Problem> check(ClusterSpec spec, StepPorts ports, StepContext context)
             throws ProblemException, InterruptedException {
@@ -83,7 +84,7 @@ public final class QuorumLossCheck {
 
     /**
      * Returns whether k3s is running on the server. SSH is not retried for a server that this run could not probe. A
-     * server whose IP address has changed is stuck waiting for its old one.
+     * server whose IP address has changed does not count as running, because k3s is stuck waiting for the old address.
      */
     private static boolean isRunning(NodeSpec server, StepPorts ports, StepContext context)
             throws InterruptedException {

@@ -24,8 +24,8 @@ public final class UnplannedNodes {
     private UnplannedNodes() {}
 
     /**
-     * Returns the cluster's nodes. The VIP is tried too, even with the kubeconfig of a stopped server, because an
-     * unplanned server may be the one that responds there.
+     * Returns the cluster's nodes. The VIP is tried even if the kubeconfig comes from a stopped server, because a
+     * server that is not in the plan may respond there.
      *
      * @return empty if no server responds
      * @throws ProblemException if a server responds but does not return the nodes

@@ -24,9 +24,10 @@ public interface Component {
     List<ComponentDependency> dependencies(ClusterSpec spec);
 
     /**
-     * Returns the steps that install the component. Outside the control plane, the first step that changes the cluster
-     * must wait for {@link InstallContext#after()}. A step that implements {@code GitManaged} supplies manifests, which
-     * are both applied and written to the {@link #application()}.
+     * Returns the steps that install the component. Unless the component belongs to the control plane, its first step
+     * that changes the cluster must wait for {@link InstallContext#after()}. A step that implements
+     * {@code GitManifestSource} supplies manifests, which are both applied and written to the Git directory of the
+     * {@link #application()}.
      */
     List<Step> steps(InstallContext context);
 
@@ -48,7 +49,7 @@ public interface Component {
     }
 
     /** Returns the upstream manifests whose images the nodes should pull while earlier components are installed. */
-    default List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
+    default List<ImagePrePullSource> prePulledImages(PlatformSpec platform, Releases releases) {
         return List.of();
     }
 
@@ -56,7 +57,10 @@ public interface Component {
         return releases.component(id().value()).version();
     }
 
-    /** Returns whether the component belongs to the control plane, which is also built without a platform section. */
+    /**
+     * Returns whether the component belongs to the control plane, which is built even if the plan file has no
+     * {@code platform} section.
+     */
     default boolean isControlPlane() {
         return false;
     }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.component;
 
 import dev.hearth.domain.cluster.ClusterHealth;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import java.time.LocalDate;
 import java.util.List;
@@ -17,19 +17,19 @@ import java.util.Map;
  * @param expiringCertificates expiry dates of certificates that are overdue for renewal
  */
 public record HealthFindings(
-        Message keyFigure,
+        LocalizableMessage keyFigure,
         List<Problem> problems,
         boolean ingressReachable,
         Map<ClusterHealth.CertificateKind, LocalDate> expiringCertificates) {
     /** No problem was found. */
-    public static final HealthFindings NONE = of(Message.EMPTY, List.of());
+    public static final HealthFindings NONE = of(LocalizableMessage.EMPTY, List.of());
 
     public HealthFindings {
         problems = List.copyOf(problems);
         expiringCertificates = Map.copyOf(expiringCertificates);
     }
 
-    public static HealthFindings of(Message keyFigure, List<Problem> problems) {
+    public static HealthFindings of(LocalizableMessage keyFigure, List<Problem> problems) {
         return new HealthFindings(keyFigure, problems, true, Map.of());
     }
 }

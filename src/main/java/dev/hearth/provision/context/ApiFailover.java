@@ -81,11 +81,12 @@ public final class ApiFailover {
 
     /**
      * Returns the addresses to try, in order. A new cluster has one server and no VIP, so other addresses would only
-     * time out. A cluster whose build stopped before kube-vip, or that lost it, has no VIP either. Every call to the
-     * VIP would wait three seconds, so its lead server is tried first.
+     * time out. An existing cluster may also lack the VIP, if its build stopped before kube-vip was installed or
+     * kube-vip was deleted. Every call to the VIP would then take three seconds to time out, so the lead server (see
+     * {@link ClusterDetectionResult}) is tried first.
      */
     private static Set<String> candidateAddresses(ClusterSpec spec, StepContext context) {
-        ExistingCluster cluster = context.require(OutputKeys.EXISTING_CLUSTER);
+        ClusterDetectionResult cluster = context.require(OutputKeys.EXISTING_CLUSTER);
         String vip = spec.addresses().vip().toString();
         String leadAddress = cluster.leadServer().address().toString();
         if ((cluster.initialized() && isVipHeld(spec, context))

@@ -63,7 +63,10 @@ public record ClusterMembers(List<KubernetesNode> all, Set<String> unreachable, 
         return new ClusterMembers(nodes, unreachable, target.name());
     }
 
-    /** Returns members that are absent and are not required to be present. */
+    /**
+     * Returns the given nodes as members that are not Ready, so that later steps treat them as already offline and do
+     * not require them.
+     */
     public static ClusterMembers absent(List<NodeSpec> nodes) {
         return new ClusterMembers(
                 nodes.stream()
@@ -116,8 +119,8 @@ public record ClusterMembers(List<KubernetesNode> all, Set<String> unreachable, 
     }
 
     /**
-     * Returns whether the API server still accepts writes if the target server stops while it is a member. Its Node
-     * must still be deleted through the API.
+     * Returns whether the API server still accepts writes if the target server is stopped while it is still an etcd
+     * member. Writes are needed to delete the server's Node afterwards.
      */
     public boolean canStopTargetFirst() {
         return currentQuorum().remainingFaultTolerance(remainingHealthyVoters()) >= 0;

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Commits changes to objects that Argo CD tracks. If applied only to the cluster, they would be reverted within
- * seconds.
+ * Commits changes to objects that Argo CD tracks. Argo CD would revert such changes within seconds if they were applied
+ * only to the cluster.
  */
 public interface GitOpsRepository {
-    /** The state of the file of an object whose live state differs from the plan. */
+    /** The state of an object's file in Git when the live object differs from the plan. */
     enum FileState {
         /** The user changed or deleted the file, so Hearth leaves it alone. */
         USER_MODIFIED,
@@ -84,7 +84,8 @@ public interface GitOpsRepository {
 
             @Override
             public void write(List<TrackedObject> objects) {
-                throw new IllegalStateException("nothing is behind");
+                throw new IllegalStateException(
+                        "Cannot commit changes: the cluster has no Hearth-managed Git repository");
             }
 
             @Override
@@ -96,7 +97,8 @@ public interface GitOpsRepository {
 
             @Override
             public void remove(List<ObsoleteObject> objects) {
-                throw new IllegalStateException("nothing is behind");
+                throw new IllegalStateException(
+                        "Cannot commit changes: the cluster has no Hearth-managed Git repository");
             }
         };
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.context;
 
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.secret.Secret;
@@ -24,14 +24,14 @@ public final class OutputKeys {
     /** The agent token, without the CA hash. It is absent if agents join with the server token. */
     public static final OutputKey<Secret> AGENT_TOKEN = new OutputKey<>("cluster/agent-token", Secret.class);
     /** The VIP, once it has responded for this cluster in this run. */
-    public static final OutputKey<Ipv4> VIP = new OutputKey<>(StepNames.VIP, Ipv4.class);
+    public static final OutputKey<Ipv4> VIP = new OutputKey<>(WellKnownStepIds.VIP, Ipv4.class);
 
-    public static final OutputKey<ExistingCluster> EXISTING_CLUSTER =
-            new OutputKey<>("cluster/standing", ExistingCluster.class);
+    public static final OutputKey<ClusterDetectionResult> EXISTING_CLUSTER =
+            new OutputKey<>("cluster/standing", ClusterDetectionResult.class);
     /** The cluster's members before a node was removed. */
     public static final OutputKey<ClusterMembers> MEMBERS_BEFORE =
             new OutputKey<>("cluster/before", ClusterMembers.class);
-    /** The flags of an adopted server. */
+    /** The k3s flags of an adopted server, that is, one that Hearth did not install. */
     public static final OutputKey<K3sFlags> ADOPTED_SETTINGS = new OutputKey<>("cluster/settings", K3sFlags.class);
 
     public static final OutputKey<ArtifactRepository.CachedFile> INSTALLER =
@@ -44,8 +44,8 @@ public final class OutputKeys {
     }
 
     /** Returns the key of the evidence that a remediation step succeeded. */
-    public static OutputKey<Message> remediated(StepId step) {
-        return new OutputKey<>(step.value(), Message.class);
+    public static OutputKey<LocalizableMessage> remediated(StepId step) {
+        return new OutputKey<>(step.value(), LocalizableMessage.class);
     }
 
     public static OutputKey<ArtifactRepository.CachedFile> binary(Arch arch) {

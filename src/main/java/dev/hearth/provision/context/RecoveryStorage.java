@@ -10,11 +10,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage for everything that must outlive the cluster.
+ * Storage for everything that must outlive the cluster, above all the recovery kit, which is the encrypted backup of
+ * its keys.
  *
  * @param folder the local cluster folder
- * @param verifications the cache of verified kits
- * @param keyBits the size of a new sealing key; real keys are long
+ * @param verifications the cache of verified recovery kits
+ * @param keyBits the size of a new sealing key in bits; simulations and tests use short keys
  * @param newKey holds an additional sealing key once it has been generated; null if the cluster keeps its current key
  */
 public record RecoveryStorage(

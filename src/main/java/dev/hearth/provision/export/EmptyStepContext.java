@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.export;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
@@ -24,11 +24,11 @@ final class EmptyStepContext implements StepContext {
     }
 
     @Override
-    public void reportProgress(double fraction, Message note) {}
+    public void reportProgress(double fraction, LocalizableMessage note) {}
 
     @Override
     public void sleep(Duration time) {}
 
     @Override
-    public void log(Message line) {}
+    public void log(LocalizableMessage line) {}
 }

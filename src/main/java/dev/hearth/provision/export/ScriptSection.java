@@ -42,8 +42,8 @@ public final class ScriptSection {
     }
 
     /**
-     * Records that the section does only part of the step's work. The rest is left to Hearth and listed at the end of
-     * the script.
+     * Records that the section does only part of the step's work. The end of the script lists the step as one that
+     * Hearth still has to complete.
      */
     public void markIncomplete() {
         incomplete = true;

@@ -60,7 +60,7 @@ final class ScriptSshConfig {
     /** Quotes a path. ssh expands tokens such as %h and splits values at spaces. */
     private static String quotePath(String path) {
         if (path.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("a path with control characters");
+            throw new IllegalArgumentException("A path must not contain control characters");
         }
         return '"' + path.replace("%", "%%").replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.failover;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
@@ -18,7 +18,7 @@ import java.util.List;
  * is healthy again.
  */
 public final class FailoverPlanFactory {
-    static final StepId FAILOVER = StepId.of(StepNames.FAILOVER);
+    static final StepId FAILOVER = StepId.of(WellKnownStepIds.FAILOVER);
 
     private FailoverPlanFactory() {}
 

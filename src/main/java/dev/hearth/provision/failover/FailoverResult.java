@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.failover;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.ProbeResult;
@@ -37,7 +37,7 @@ record FailoverResult(String from, String to, String seconds) {
         return ProbeResult.satisfied(message(), new StepFact.Failover(from, to, seconds));
     }
 
-    Message message() {
+    LocalizableMessage message() {
         return MessageKey.FAILOVER_MEASURED.of(from, to, seconds);
     }
 }

@@ -4,7 +4,7 @@ package dev.hearth.provision.failover;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.RolloutStatus;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -20,7 +20,7 @@ import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.EtcdTiming;
-import dev.hearth.provision.kubevip.LiveKubeVip;
+import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
@@ -41,7 +41,10 @@ final class TestFailoverStep implements Step {
     private static final int REQUIRED_SUCCESSES = 10;
 
     private static final int ATTEMPTS = 3;
-    /** A candidate polls the lease at intervals of at most 4.4 s, and then announces the VIP to the LAN. */
+    /**
+     * The time that another server needs to take over the VIP. Its kube-vip polls the lease at intervals of at most 4.4
+     * s, and then announces the VIP to the LAN.
+     */
     private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(5);
 
     private final ClusterSpec spec;
@@ -58,7 +61,8 @@ final class TestFailoverStep implements Step {
                 FailoverPlanFactory.FAILOVER,
                 "kube-vip",
                 new RetryPolicy(
-                        Message.verbatim("https://" + spec.addresses().vip() + ":6443/ping"),
+                        LocalizableMessage.verbatim(
+                                "https://" + spec.addresses().vip() + ":6443/ping"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(20),
                         Duration.ofMinutes(3),
@@ -77,7 +81,7 @@ final class TestFailoverStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Optional<LiveObject> daemonSet =
-                ApiFailover.call(spec, ports, context, api -> api.objects().get(LiveKubeVip.DAEMON_SET));
+                ApiFailover.call(spec, ports, context, api -> api.objects().get(KubeVipSettingsReader.DAEMON_SET));
         RolloutStatus pods = ApiFailover.call(
                         spec,
                         ports,
@@ -95,10 +99,10 @@ final class TestFailoverStep implements Step {
                     Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.desired()))));
         }
         return new ProbeResult.Needed(
-                Message.list(
+                LocalizableMessage.list(
                         MessageKey.VIP_HOLDER.of(
                                 spec.addresses().vip(), leaseHolder(context).orElse("?")),
-                        Message.words("kube-vip", pods.summary())),
+                        LocalizableMessage.words("kube-vip", pods.summary())),
                 context.wasApplied() ? List.of() : plannedChanges());
     }
 
@@ -106,7 +110,8 @@ final class TestFailoverStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         awaitHealthy(context);
         String from = leaseHolder(context).orElse("");
-        OutageMeter outage = new OutageMeter(ports.network(), spec.addresses().vip(), context);
+        ApiDowntimeMeter outage =
+                new ApiDowntimeMeter(ports.network(), spec.addresses().vip(), context);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             deleteKubeVipPod(from, context);
             awaitRecovery(outage, context);
@@ -118,7 +123,7 @@ final class TestFailoverStep implements Step {
                         String.format(Locale.ROOT, "%.1f", outage.downtime().toMillis() / 1e3));
                 context.log(measured.message());
                 ApiFailover.call(spec, ports, context, api -> {
-                    api.objects().annotate(LiveKubeVip.DAEMON_SET, measured.toAnnotations());
+                    api.objects().annotate(KubeVipSettingsReader.DAEMON_SET, measured.toAnnotations());
                     return measured;
                 });
                 return;
@@ -135,7 +140,7 @@ final class TestFailoverStep implements Step {
      * Waits until the cluster is healthy. With a pod or a server already missing, the test would cause a real outage.
      */
     private void awaitHealthy(StepContext context) throws ProblemException, InterruptedException {
-        Message degradation = describeDegradation(context);
+        LocalizableMessage degradation = describeDegradation(context);
         for (Duration deadline = context.elapsed().plus(TIMEOUT);
                 !degradation.isEmpty();
                 degradation = describeDegradation(context)) {
@@ -152,7 +157,7 @@ final class TestFailoverStep implements Step {
      * Describes what is unhealthy. Each server is contacted directly, because Kubernetes reports a node and its pods as
      * Ready for almost a minute after a power loss.
      */
-    private Message describeDegradation(StepContext context) throws ProblemException, InterruptedException {
+    private LocalizableMessage describeDegradation(StepContext context) throws ProblemException, InterruptedException {
         ClusterMembers members = ClusterMembers.of(spec, spec.firstServer(), ports, context);
         Optional<RolloutStatus> pods = ApiFailover.call(
                 spec,
@@ -163,11 +168,11 @@ final class TestFailoverStep implements Step {
                 && pods.filter(RolloutStatus::isComplete).isPresent()
                 && leaseHolder(context).isPresent();
         return healthy
-                ? Message.EMPTY
-                : Message.list(
+                ? LocalizableMessage.EMPTY
+                : LocalizableMessage.list(
                         MessageKey.ETCD_MEMBERS_HEALTHY.of(
                                 members.healthyVoters(), members.currentQuorum().servers()),
-                        pods.map(found -> Message.words(KubeVipManifests.DAEMON_SET, found.summary()))
+                        pods.map(found -> LocalizableMessage.words(KubeVipManifests.DAEMON_SET, found.summary()))
                                 .orElse(MessageKey.NOT_FOUND.of(KubeVipManifests.DAEMON_SET)));
     }
 
@@ -194,7 +199,8 @@ final class TestFailoverStep implements Step {
     }
 
     /** Waits until the VIP responds steadily, and long enough for an unreleased lease to expire. */
-    private void awaitRecovery(OutageMeter outage, StepContext context) throws ProblemException, InterruptedException {
+    private void awaitRecovery(ApiDowntimeMeter outage, StepContext context)
+            throws ProblemException, InterruptedException {
         Duration start = context.elapsed();
         Duration lease = Duration.ofSeconds(
                         EtcdTiming.of(spec, context).kubeVip().leaseSeconds())

@@ -53,8 +53,8 @@ public final class ClusterHealthCheck {
     }
 
     /**
-     * Like {@link #check}, but does not fail. It is for callers that also probe the steps, which explain why a
-     * reachable cluster does not report its health.
+     * Like {@link #check}, but does not throw if the cluster is reachable and its health cannot be read. It is for
+     * callers that also probe the plan's steps, whose results explain that failure.
      */
     public ClusterHealth checkLeniently() throws InterruptedException {
         try {
@@ -174,7 +174,8 @@ public final class ClusterHealthCheck {
         }
         List<KubernetesNode> members =
                 cluster.nodes().stream().filter(KubernetesNode::isEtcdMember).toList();
-        // Kubernetes reports a server as Ready for almost a minute after a power loss.
+        // Do not rely on the Ready condition alone, because Kubernetes reports a server as Ready for almost a minute
+        // after a power loss.
         long voting = members.stream()
                 .filter(node ->
                         node.isReady() && node.isEtcdVoter() && servers.open().contains(node.name()))

@@ -47,8 +47,8 @@ public final class JoinPreflight {
      * Runs the checks. Never fails: an unreachable cluster is reported as a finding.
      *
      * @param spec the plan including the new node
-     * @param planned the release for the new node; it gets the running version instead if the minor version differs or
-     *     the cluster was imported
+     * @param planned the release for the new node; the node gets the cluster's running version instead if the minor
+     *     version differs or the cluster was imported
      */
     public static List<Finding> run(
             ClusterSpec spec, NodeSpec newNode, Releases.K3s planned, StepPorts ports, Instant now)
@@ -154,8 +154,8 @@ public final class JoinPreflight {
     }
 
     /**
-     * Checks that no other node has the same name or IP address. A node with both is this same node, which another run
-     * or a manual installation has started to add.
+     * Checks that no other node has the same name or IP address. A Node that matches both is the new node itself, which
+     * another run or a manual installation has started to add.
      */
     private void checkNameAndAddress(List<KubernetesNode> nodes) {
         Optional<KubernetesNode> other = nodes.stream()
@@ -200,9 +200,9 @@ public final class JoinPreflight {
     }
 
     /**
-     * Compares the settings that k3s checks when a server joins, and those that would flap if servers disagree. A
-     * difference is only a warning, because an explicit value on one server may equal the default on another. Without
-     * etcd, only agents can join.
+     * Compares the servers' cluster-wide settings: those that k3s checks when a server joins, and those that servers
+     * would keep overwriting if they disagreed. A difference is only a warning, because an explicit value on one server
+     * may equal the default on another. If the cluster does not use etcd, only agents can join.
      */
     private void checkServerFlags(List<KubernetesNode> nodes, KubernetesObjects objects)
             throws ProblemException, InterruptedException {

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Provides the kubeconfig of an existing cluster from its local folder. It is fetched from a server first if another
- * computer built the cluster, and again when it expires after a year.
+ * Provides the kubeconfig of an existing cluster from the local cluster folder. The kubeconfig is fetched from a server
+ * if there is no local one because another computer built the cluster, or if the local one has expired, which happens
+ * after a year.
  */
 public final class LocalKubeconfig {
     private LocalKubeconfig() {}
@@ -40,8 +41,9 @@ public final class LocalKubeconfig {
     }
 
     /**
-     * Returns the earliest expiry of the k3s certificates, if renewal is due. The local kubeconfig indicates it, unless
-     * all reachable servers have newer certificates: restarting k3s renews only the server's own.
+     * Returns the earliest expiry date of the k3s certificates if their renewal is overdue. If the local kubeconfig
+     * suggests that it is, the reachable servers are asked too, because restarting k3s renews the server's certificates
+     * but not the local copy. The local date is used only if no server can be asked.
      */
     static Optional<LocalDate> findUpcomingExpiry(Secret local, ClusterSpec spec, StepPorts ports, Instant now)
             throws InterruptedException {

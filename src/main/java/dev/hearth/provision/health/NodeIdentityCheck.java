@@ -12,8 +12,8 @@ import dev.hearth.support.Parallel;
 import java.util.Optional;
 
 /**
- * Checks that the planned hosts still belong to the cluster. Without this check, a run would skip a host that does not
- * and continue with the others.
+ * Checks that the planned hosts still belong to the cluster. Without this check, a run would skip a host that no longer
+ * belongs to it and go on to change the others.
  */
 public final class NodeIdentityCheck {
     private NodeIdentityCheck() {}

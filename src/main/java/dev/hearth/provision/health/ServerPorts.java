@@ -2,7 +2,6 @@
 package dev.hearth.provision.health;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.support.Parallel;
 import java.time.Duration;
@@ -22,14 +21,13 @@ record ServerPorts(Map<String, LocalNetwork.TcpProbeResult.State> byName) {
 
     static ServerPorts probe(ClusterSpec spec, LocalNetwork network) throws InterruptedException {
         Map<String, LocalNetwork.TcpProbeResult.State> states = new HashMap<>();
-                    List<LocalNetwork.TcpProbeResult.State> all = Parallel.map(
-                    spec.servers(),
-                    server -> network.probeTcp(server.address(), API_PORT, TIMEOUT)
-                            .state());
-            for (int i = 0; i < all.size(); i++) {
-                states.put(spec.servers().get(i).name(), all.get(i));
-            }
-                return new ServerPorts(states);
+        List<LocalNetwork.TcpProbeResult.State> all = Parallel.map(
+                spec.servers(),
+                server -> network.probeTcp(server.address(), API_PORT, TIMEOUT).state());
+        for (int i = 0; i < all.size(); i++) {
+            states.put(spec.servers().get(i).name(), all.get(i));
+        }
+        return new ServerPorts(states);
     }
 
     Set<String> open() {

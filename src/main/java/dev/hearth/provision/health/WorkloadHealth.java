@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.RolloutStatus;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -83,7 +83,7 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
         return new ClusterHealth.Workloads(workloads.size() - notReady.size(), notReady);
     }
 
-    Message readyPods() {
+    LocalizableMessage readyPods() {
         List<RolloutStatus> rollouts =
                 workloads.stream().map(LiveObject::rollout).toList();
         return MessageKey.COMPONENT_PODS_READY.of(

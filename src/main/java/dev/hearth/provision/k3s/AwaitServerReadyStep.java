@@ -2,7 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -19,7 +19,10 @@ import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
 
-/** Waits until the lead server is a Ready node and an etcd voter. */
+/**
+ * Waits until the lead server (see {@link dev.hearth.provision.context.ClusterDetectionResult}) is a Ready node and a
+ * voting etcd member.
+ */
 final class AwaitServerReadyStep implements Step, ScriptExportable {
     private final ClusterSpec spec;
     private final StepPorts ports;
@@ -42,7 +45,7 @@ final class AwaitServerReadyStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeMembership membership = NodeMembership.of(
                 spec, context.require(OutputKeys.EXISTING_CLUSTER).leadServer(), ports, context);
-        Message evidence = Message.words(membership.node().name(), membership.summary());
+        LocalizableMessage evidence = LocalizableMessage.words(membership.node().name(), membership.summary());
         return membership.isComplete() ? membership.toSatisfied(evidence) : ProbeResult.needed(evidence);
     }
 

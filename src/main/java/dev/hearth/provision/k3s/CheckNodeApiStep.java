@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that the API server is reachable at an adopted server's own IP address, in a cluster without a VIP. Nothing
- * announces or moves that address.
+ * For an imported cluster without a VIP, checks that the API server is reachable at one server's own IP address. That
+ * address does not fail over to another server.
  */
 final class CheckNodeApiStep implements Step {
     /** Two attempts, because a busy host may miss one. */

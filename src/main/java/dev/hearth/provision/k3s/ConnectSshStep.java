@@ -2,7 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
@@ -43,7 +43,7 @@ final class ConnectSshStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         ports.hosts().connect(node.access());
         return ProbeResult.satisfied(
-                Message.verbatim("ssh " + node.access().destination()),
+                LocalizableMessage.verbatim("ssh " + node.access().destination()),
                 new StepFact.SshConnection(node.access().destination()));
     }
 

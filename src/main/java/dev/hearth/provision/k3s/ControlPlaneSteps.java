@@ -53,7 +53,7 @@ public final class ControlPlaneSteps {
         steps.add(new DetectClusterStep(spec, ports));
         steps.add(new DownloadInstallerStep(releases.k3s().installer(), ports));
         steps.add(downloadK3s(spec, releases.k3s(), ports));
-        // Adopted nodes are only inspected, never changed.
+        // Adopted nodes, which Hearth did not install, are only inspected and never changed.
         for (NodeSpec node :
                 spec.nodes().stream().filter(each -> !each.adopted()).toList()) {
             boolean hasMirrors = !spec.sources().registries().isEmpty();

@@ -3,7 +3,7 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
@@ -21,9 +21,9 @@ import dev.hearth.node.NodeFacts;
 import dev.hearth.node.RestoreMarker;
 import dev.hearth.provision.cluster.AddressConflictCheck;
 import dev.hearth.provision.cluster.ClusterIdentityCheck;
-import dev.hearth.provision.cluster.FinishedRestore;
 import dev.hearth.provision.cluster.K3sTokens;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.cluster.StaleRestoreMarkers;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
@@ -38,11 +38,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Detects which servers already have the cluster.
+ * Detects which servers already have cluster data.
  *
- * <p>A new cluster is created only if every planned server reports that it has none: an unreachable server may have it,
- * and initialising twice creates two clusters. Applying removes the markers of a finished restore, and makes servers
- * with a changed IP address move their etcd data aside so that they rejoin.
+ * <p>A new cluster is created only if every planned server reports that it has no data: an unreachable server may have
+ * some, and initializing twice creates two clusters. Applying removes the marker files of a finished snapshot restore,
+ * and makes servers with a changed IP address move their etcd data aside so that they rejoin.
  */
 final class DetectClusterStep implements Step, ScriptExportable {
     private final ClusterSpec spec;
@@ -66,9 +66,9 @@ final class DetectClusterStep implements Step, ScriptExportable {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        List<NodeSpec> staleMarkers = FinishedRestore.serversWithStaleMarker(spec, context);
+        List<NodeSpec> staleMarkers = StaleRestoreMarkers.serversWithStaleMarker(spec, context);
         if (!staleMarkers.isEmpty() && !context.wasApplied()) {
-            return FinishedRestore.staleMarkerDrift(staleMarkers);
+            return StaleRestoreMarkers.staleMarkerDrift(staleMarkers);
         }
         Optional<Problem> unfinished = !staleMarkers.isEmpty()
                 ? Optional.empty()
@@ -85,7 +85,7 @@ final class DetectClusterStep implements Step, ScriptExportable {
         if (all.isEmpty()) {
             return probeNewCluster(context);
         }
-        ReaddressedServers readdressed = ReaddressedServers.of(spec, ports, context);
+        ServersWithChangedIp readdressed = ServersWithChangedIp.of(spec, ports, context);
         List<NodeSpec> members = withUnchangedAddress(all, context);
         Optional<Problem> blocker = readdressed.findRejoinBlocker(
                 all.size()
@@ -114,8 +114,9 @@ final class DetectClusterStep implements Step, ScriptExportable {
         if (!readdressed.servers().isEmpty()) {
             return readdressed.toDrift(context);
         }
-        StepOutputs outputs =
-                readdressed.updatedFacts().with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(leadServer, true));
+        StepOutputs outputs = readdressed
+                .updatedFacts()
+                .with(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(leadServer, true));
         if (!members.contains(spec.firstServer())) {
             Optional<StepOutputs> tokens = K3sTokens.readAll(ports.shell(leadServer));
             if (tokens.isEmpty()) {
@@ -124,7 +125,8 @@ final class DetectClusterStep implements Step, ScriptExportable {
             outputs = outputs.merge(tokens.get());
         }
         return new ProbeResult.Satisfied(
-                outputs, Message.list(members.stream().map(NodeSpec::name).toList()));
+                outputs,
+                LocalizableMessage.list(members.stream().map(NodeSpec::name).toList()));
     }
 
     private List<NodeSpec> serversWithCluster(StepContext context) {
@@ -145,22 +147,22 @@ final class DetectClusterStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns whether a server has the cluster. An adopted server may use an external database, so a running k3s is
-     * enough there.
+     * Returns whether a server has cluster data. An adopted server may use an external database, so on such a server a
+     * running k3s is enough.
      */
     private static boolean hasCluster(NodeSpec node, NodeFacts.ExistingK3s k3s) {
         return k3s.hasServerData() || (node.adopted() && k3s.active());
     }
 
     /**
-     * Servers with old data next to one with restored data would form two clusters, so nothing is started until the
-     * restore has finished.
+     * Returns the problem for an unfinished snapshot restore. Servers with old data and a server with restored data
+     * would form two clusters, so nothing is started until the restore has finished.
      */
     private static Problem unfinishedRestore(NodeSpec node, RestoreMarker marker) {
         return Problem.blocking(ProblemCode.RESTORE_UNFINISHED, Map.of("node", node.name(), "name", marker.snapshot()));
     }
 
-    /** Handles the case that no server is known to have the cluster. */
+    /** Handles the case that no server is known to have cluster data. */
     private ProbeResult probeNewCluster(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec first = spec.firstServer();
         if (existingK3s(context, first).isEmpty()) {
@@ -181,7 +183,7 @@ final class DetectClusterStep implements Step, ScriptExportable {
                 ? new ProbeResult.Impossible(
                         Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", vip, "mac", mac.get())))
                 : new ProbeResult.Satisfied(
-                        StepOutputs.of(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(first, false))
+                        StepOutputs.of(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(first, false))
                                 .with(OutputKeys.AGENT_TOKEN, K3sTokens.generateAgentPassword()),
                         MessageKey.NO_EXISTING_CLUSTER.of(vip));
     }
@@ -204,10 +206,10 @@ final class DetectClusterStep implements Step, ScriptExportable {
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         // A missing token needs no action, because k3s writes it.
-        FinishedRestore.removeMarkers(FinishedRestore.serversWithStaleMarker(spec, context), ports);
+        StaleRestoreMarkers.removeMarkers(StaleRestoreMarkers.serversWithStaleMarker(spec, context), ports);
         List<NodeSpec> unchanged = withUnchangedAddress(serversWithCluster(context), context);
         if (!unchanged.isEmpty()) {
-            ReaddressedServers.of(spec, ports, context).archiveEtcdData(spec, unchanged.getFirst(), ports, context);
+            ServersWithChangedIp.of(spec, ports, context).archiveEtcdData(spec, unchanged.getFirst(), ports, context);
         }
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.PlannedChange;
@@ -18,7 +18,7 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
-import dev.hearth.provision.step.TransferReports;
+import dev.hearth.provision.step.TransferMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -54,9 +54,9 @@ final class DownloadInstallerStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException {
         Optional<ArtifactRepository.CachedFile> cached = ports.artifacts().findCached(installer);
         return cached.<ProbeResult>map(file -> new ProbeResult.Satisfied(
-                        StepOutputs.of(OutputKeys.INSTALLER, file), TransferReports.evidence(file)))
+                        StepOutputs.of(OutputKeys.INSTALLER, file), TransferMessages.evidence(file)))
                 .orElseGet(() -> ProbeResult.needed(
-                        Message.verbatim(installer.url()),
+                        LocalizableMessage.verbatim(installer.url()),
                         new PlannedChange(PlannedChange.Verb.DOWNLOAD, installer.name(), "desktop")));
     }
 
@@ -67,6 +67,6 @@ final class DownloadInstallerStep implements Step, ScriptExportable {
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        ports.artifacts().fetch(installer, TransferReports.progress(context));
+        ports.artifacts().fetch(installer, TransferMessages.progress(context));
     }
 }

@@ -3,8 +3,8 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -28,7 +28,7 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
-import dev.hearth.provision.step.TransferReports;
+import dev.hearth.provision.step.TransferMessages;
 import dev.hearth.support.ShellQuoting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         Releases.K3s release = selectRelease(context);
         StepOutputs outputs = StepOutputs.none();
         List<PlannedChange> changes = new ArrayList<>();
-        List<Message> evidence = new ArrayList<>();
+        List<LocalizableMessage> evidence = new ArrayList<>();
         List<String> cachedArchitectures = new ArrayList<>();
         for (Arch arch : architectures(context)) {
             ReleaseFile download = release.binary().get(arch);
@@ -91,7 +91,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
             Optional<ArtifactRepository.CachedFile> cached = ports.artifacts().findCached(download);
             if (cached.isPresent()) {
                 outputs = outputs.with(OutputKeys.binary(arch), cached.get());
-                evidence.add(Message.words(arch.id(), TransferReports.evidence(cached.get())));
+                evidence.add(LocalizableMessage.words(arch.id(), TransferMessages.evidence(cached.get())));
                 cachedArchitectures.add(arch.id());
             } else {
                 changes.add(new PlannedChange(PlannedChange.Verb.DOWNLOAD, download.name(), "desktop"));
@@ -100,8 +100,9 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         return changes.isEmpty()
                 ? new ProbeResult.Satisfied(
                         outputs,
-                        Evidence.of(Message.clauses(evidence), new StepFact.CachedBinaries(cachedArchitectures)))
-                : new ProbeResult.Needed(Message.verbatim("k3s " + release.version()), changes);
+                        StepEvidence.of(
+                                LocalizableMessage.clauses(evidence), new StepFact.CachedBinaries(cachedArchitectures)))
+                : new ProbeResult.Needed(LocalizableMessage.verbatim("k3s " + release.version()), changes);
     }
 
     @Override
@@ -128,7 +129,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         for (Arch arch : architectures(context)) {
             ReleaseFile download = release.binary().get(arch);
             if (download != null) {
-                ports.artifacts().fetch(download, TransferReports.progress(context));
+                ports.artifacts().fetch(download, TransferMessages.progress(context));
             }
         }
     }

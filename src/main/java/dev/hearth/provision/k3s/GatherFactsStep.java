@@ -3,7 +3,7 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -86,7 +86,7 @@ final class GatherFactsStep implements Step, ScriptExportable {
                         .orElse(0L)
                 + " GiB";
         return new ProbeResult.Satisfied(
-                StepOutputs.of(OutputKeys.facts(node.name()), facts), Message.verbatim(evidence));
+                StepOutputs.of(OutputKeys.facts(node.name()), facts), LocalizableMessage.verbatim(evidence));
     }
 
     /** Returns the commands that the next steps will run on the node. Cluster-wide steps use the first server. */

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -100,7 +100,7 @@ final class InstallK3sStep implements Step, ScriptExportable {
         String output = ports.shell(node)
                 .runChecked(NodeCommands.installK3s(installRole(), readInstaller(context)))
                 .stdout();
-        output.lines().map(Message::verbatim).forEach(context::log);
+        output.lines().map(LocalizableMessage::verbatim).forEach(context::log);
         // An abandoned node removal may have left the service configured not to restart.
         ports.shell(node).runChecked(NodeCommands.restoreRestart(NodeConfigs.unitName(node)));
     }

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -32,9 +32,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts k3s on a node that joins through the VIP, and waits until it is a full member. The server that initialised the
- * cluster already is one. Servers join one at a time, each after the previous ones have become voters, because etcd
- * allows only one learner (docs/facts.md, k3s: joining).
+ * Starts k3s on a node that joins through the VIP, and waits until it is a full member. The server that initialized the
+ * cluster is already a member. Servers join one at a time, each after the previous ones have become voting etcd
+ * members, because etcd allows only one learner (docs/facts.md, k3s: joining).
  */
 final class JoinNodeStep implements Step, ScriptExportable {
     private final ClusterSpec spec;
@@ -95,10 +95,11 @@ final class JoinNodeStep implements Step, ScriptExportable {
         earlierServers().stream()
                 .filter(server -> context.find(OutputKeys.facts(server.name())).isPresent())
                 .forEach(server -> context.requireSucceeded(StepIds.join(server)));
-        Optional<Problem> cause = StartupDiagnosis.findFatalCause(context, node, shell, state);
+        Optional<Problem> cause = K3sStartupDiagnosis.findFatalCause(context, node, shell, state);
         return cause.<ProbeResult>map(ProbeResult.Impossible::new)
                 .orElseGet(() -> ProbeResult.needed(
-                        Message.list(Message.words(NodeConfigs.unitName(node), state), membership.summary()),
+                        LocalizableMessage.list(
+                                LocalizableMessage.words(NodeConfigs.unitName(node), state), membership.summary()),
                         new PlannedChange(
                                 PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name())));
     }
@@ -117,8 +118,8 @@ final class JoinNodeStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns the servers that join before this node. One that has been offline throughout cannot be a learner, so it
-     * blocks no other.
+     * Returns the servers that join before this node. A server that has been offline for the whole run cannot be an
+     * etcd learner, so it does not block later joins.
      */
     private List<NodeSpec> earlierServers() {
         return spec.servers().stream().takeWhile(server -> !server.equals(node)).toList();

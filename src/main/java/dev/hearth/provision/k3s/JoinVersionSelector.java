@@ -9,7 +9,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import java.util.Map;
@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /**
  * Selects the k3s release for a node without cluster data. This is the planned release, unless the cluster runs another
- * minor version. In an imported cluster it is exactly the running version.
+ * minor version, in which case the running version is used if it can be downloaded. In an imported cluster it is always
+ * exactly the running version.
  */
 record JoinVersionSelector(ClusterSpec spec, Releases.K3s planned, StepPorts ports) {
     /**
@@ -40,7 +41,7 @@ record JoinVersionSelector(ClusterSpec spec, Releases.K3s planned, StepPorts por
                             .map(planned::compatibleWith)
                             .orElse(planned);
         }
-        ExistingCluster cluster = context.require(OutputKeys.EXISTING_CLUSTER);
+        ClusterDetectionResult cluster = context.require(OutputKeys.EXISTING_CLUSTER);
         String runningVersion = ports.shell(cluster.leadServer()).k3sVersion().orElse(planned.version());
         return planned.withVersion(runningVersion)
                 .orElseThrow(() -> Problem.blocking(

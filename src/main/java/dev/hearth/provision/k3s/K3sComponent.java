@@ -8,10 +8,10 @@ import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.step.StepIds;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class K3sComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(StepIds.READY);
+        return InstallOrderEdges.after(StepIds.READY);
     }
 
     @Override

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -46,7 +46,7 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
                 PlannedChange.Verb.RESTART,
                 causesDowntime
                         ? MessageKey.UNIT_WITH_DOWNTIME.of(unitName() + ".service")
-                        : Message.verbatim(unitName() + ".service"),
+                        : LocalizableMessage.verbatim(unitName() + ".service"),
                 node.name());
     }
 
@@ -61,8 +61,8 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     /**
      * Checks that the restart keeps quorum.
      *
-     * @throws ProblemException RESTART_LOSES_QUORUM, with Retry.SOON because a server that has just come back may vote
-     *     shortly
+     * @throws ProblemException RESTART_LOSES_QUORUM, with Retry.SOON because a server that has just restarted may
+     *     become a healthy etcd member shortly
      */
     public void requireSafe(StepContext context) throws ProblemException, InterruptedException {
         if (node.role() == NodeRole.AGENT) {
@@ -101,7 +101,7 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         if (node.role() == NodeRole.AGENT
                 && shell.unitState(unitName()).isRunning()
                 && NodeMembership.of(spec, node, ports, context).status().isEmpty()) {
-            context.log(Message.join(
+            context.log(LocalizableMessage.join(
                     ": ",
                     MessageKey.RESTARTING_UNIT.of(unitName(), node.name()),
                     MessageKey.NOT_FOUND.of("Node " + node.name())));
@@ -111,11 +111,12 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         }
     }
 
-    /** Returns what is still missing for the node to be back, or empty if it is. */
-    public Optional<Message> findUnmetCondition(StepContext context) throws ProblemException, InterruptedException {
+    /** Returns the condition that the node does not meet yet after the restart, or empty if the node has recovered. */
+    public Optional<LocalizableMessage> findUnmetCondition(StepContext context)
+            throws ProblemException, InterruptedException {
         SystemdUnitState state = ports.shell(node).unitState(unitName());
         if (!state.isRunning()) {
-            return Optional.of(Message.words(unitName(), state));
+            return Optional.of(LocalizableMessage.words(unitName(), state));
         }
         if (node.role() == NodeRole.SERVER
                 && ports.network()

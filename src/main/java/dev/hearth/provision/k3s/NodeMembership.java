@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
@@ -56,14 +56,14 @@ record NodeMembership(NodeSpec node, Optional<KubernetesNode> status) {
     }
 
     /** Returns the probe result for a complete membership, with the conditions as a fact. */
-    ProbeResult toSatisfied(Message message) {
+    ProbeResult toSatisfied(LocalizableMessage message) {
         return ProbeResult.satisfied(message, new StepFact.NodeConditions(conditions()));
     }
 
-    Message summary() {
+    LocalizableMessage summary() {
         return status.isEmpty()
                 ? MessageKey.NOT_FOUND.of("Node " + node.name())
-                : Message.words(conditionTypes().stream()
+                : LocalizableMessage.words(conditionTypes().stream()
                         .map(type -> type + "=" + conditions().getOrDefault(type, "-"))
                         .toList());
     }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -72,13 +72,13 @@ final class PrepareNodeStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeFacts facts = context.require(OutputKeys.facts(node.name()));
-        List<Message> reasons = new ArrayList<>();
+        List<LocalizableMessage> reasons = new ArrayList<>();
         List<PlannedChange> changes = new ArrayList<>();
         if (!hasSufficientLimits(context)) {
             limitsToRaise(facts)
                     .keySet()
-                    .forEach(key -> reasons.add(
-                            Message.verbatim(key + "=" + facts.sysctl(key).orElse(0L))));
+                    .forEach(key -> reasons.add(LocalizableMessage.verbatim(
+                            key + "=" + facts.sysctl(key).orElse(0L))));
             changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.SYSCTL, node.name()));
         }
         if (hasStaleMirrors()) {
@@ -86,16 +86,17 @@ final class PrepareNodeStep implements Step, ScriptExportable {
             changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
         }
         return changes.isEmpty()
-                ? ProbeResult.satisfied(Message.words(MINIMUM_LIMITS.keySet().stream()
+                ? ProbeResult.satisfied(LocalizableMessage.words(MINIMUM_LIMITS.keySet().stream()
                         .map(key -> key + "="
                                 + facts.sysctl(key).map(String::valueOf).orElse("?"))
                         .toList()))
-                : new ProbeResult.Needed(Message.list(reasons), changes);
+                : new ProbeResult.Needed(LocalizableMessage.list(reasons), changes);
     }
 
     /**
-     * Returns whether the limits are high enough. The facts predate this step's changes, so the file counts directly
-     * after applying. At any other time it proves nothing, because it may not have been loaded.
+     * Returns whether the inotify limits are high enough. The node's facts were collected before this step applied its
+     * changes, so directly after applying, the limits in Hearth's sysctl file are accepted instead. At any other time
+     * that file proves nothing, because it may not have been loaded.
      */
     private boolean hasSufficientLimits(StepContext context) throws ProblemException, InterruptedException {
         Map<String, Long> tooLow = limitsToRaise(context.require(OutputKeys.facts(node.name())));
@@ -150,8 +151,8 @@ final class PrepareNodeStep implements Step, ScriptExportable {
             shell.runChecked(NodeCommands.loadSysctl(K3sPaths.SYSCTL));
         }
         if (hasStaleMirrors()) {
-            // Empty the file instead of deleting it: its modification time tells the reload step that k3s has not read
-            // it yet.
+            // Empty the file instead of deleting it: its modification time tells ReloadK3sStep that k3s has not read
+            // the change yet.
             shell.writeFile(K3sPaths.REGISTRIES, "0600", NO_MIRRORS);
         }
     }

@@ -64,7 +64,8 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
     }
 
     /**
-     * Predicts the locally stored kubeconfig, which gives access to the same API server as long as the CA is the same.
+     * Predicts that the kubeconfig output equals the locally stored kubeconfig. Both give access to the same API server
+     * as long as the CA is the same.
      */
     @Override
     public List<PredictedOutput> predictedOutputs() {
@@ -146,8 +147,8 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
     }
 
     /**
-     * k3s generates both files, so normally there is only waiting to do. If certificates have expired, there is no
-     * quorum to preserve, so all reachable servers are restarted at once.
+     * k3s generates the kubeconfig and the token itself, so normally the step only waits. If certificates have expired,
+     * there is no quorum to preserve, so all reachable servers are restarted at once.
      */
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -33,13 +33,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ensures that k3s runs with the settings in its files.
+ * Ensures that k3s runs with the settings in its configuration files.
  *
- * <p>k3s reads them only at startup (docs/facts.md, k3s: starting). It is restarted if its Node annotation or the
- * files' modification times show that it runs with other settings, one node at a time and without losing quorum. This
- * detects both files from an interrupted Hearth run and a manual restart with other settings.
+ * <p>k3s reads the files only at startup (docs/facts.md, k3s: starting). It is restarted, one node at a time and
+ * without losing quorum, if its Node annotation or the files' modification times show that it runs with other settings.
+ * This covers files that an interrupted Hearth run wrote, as well as a manual restart with other settings.
  *
- * <p>k3s certificates are renewed the same way: k3s renews them at startup, and stops working if they expire first.
+ * <p>The step also restarts k3s to renew its certificates: k3s renews them only at startup, and stops working once they
+ * expire.
  */
 final class ReloadK3sStep implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -87,14 +88,15 @@ final class ReloadK3sStep implements Step {
         if (process.startedAt().isEmpty() && !context.wasApplied()) {
             return ProbeResult.satisfied(MessageKey.UNIT_NOT_STARTED.of(restart.unitName()));
         }
-        List<Message> reasons = restartReasons(desired, overrides, process, context);
+        List<LocalizableMessage> reasons = restartReasons(desired, overrides, process, context);
         if (!reasons.isEmpty()) {
             restart.requireSafe(context);
-            return new ProbeResult.Drifted(Message.clauses(reasons), List.of(restart.change()));
+            return new ProbeResult.Drifted(LocalizableMessage.clauses(reasons), List.of(restart.change()));
         }
-        Optional<Message> missing = context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
+        Optional<LocalizableMessage> missing =
+                context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
         return missing.<ProbeResult>map(ProbeResult::needed)
-                .orElseGet(() -> ProbeResult.satisfied(Message.list(
+                .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.CONFIG_LOADED.of(K3sPaths.CONFIG),
                         process.certificatesExpireAt().map(until -> MessageKey.CERTIFICATES_VALID.of(toDate(until))))));
     }
@@ -108,10 +110,10 @@ final class ReloadK3sStep implements Step {
         restart.restart(context);
     }
 
-    private List<Message> restartReasons(
+    private List<LocalizableMessage> restartReasons(
             K3sFlags desired, K3sConfigOverrides overrides, K3sProcessInfo process, StepContext context)
             throws ProblemException, InterruptedException {
-        List<Message> reasons = new ArrayList<>();
+        List<LocalizableMessage> reasons = new ArrayList<>();
         Optional<K3sFlags> running = runningFlags(context);
         if (running.isPresent()) {
             List<String> differences = running.get().without(NodeConfigs.UNCOMPARED_KEYS).differences(desired).stream()
@@ -129,7 +131,8 @@ final class ReloadK3sStep implements Step {
         }
         Optional<Instant> expiry = process.certificatesExpireAt()
                 .filter(until -> until.isBefore(context.now().plus(K3sCertificateExpiry.RENEWAL_WINDOW)));
-        // Weeks remain until expiry, so an offline server is brought back first.
+        // Restart for renewal only if quorum allows it. The certificates are valid for weeks yet, so there is time to
+        // bring an offline server back first.
         if (expiry.isPresent() && restart.isSafe(context)) {
             reasons.add(MessageKey.CERTIFICATES_EXPIRE.of(toDate(expiry.get())));
         }
@@ -146,7 +149,7 @@ final class ReloadK3sStep implements Step {
     }
 
     /** Describes the SANs that the certificate lacks. k3s adds them at startup (docs/facts.md, k3s: TLS SANs). */
-    private Optional<Message> findMissingSans() throws ProblemException, InterruptedException {
+    private Optional<LocalizableMessage> findMissingSans() throws ProblemException, InterruptedException {
         List<String> missing = new ArrayList<>(NodeConfigs.requiredSans(spec, node));
         ports.network()
                 .pingApi(node.address(), TIMEOUT)

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -55,10 +55,11 @@ final class RemoveServiceLbStep implements Step {
         if (leftovers.isEmpty()) {
             return ProbeResult.satisfied(MessageKey.NO_SERVICE_LB.of());
         }
-        // A server that still runs ServiceLB would recreate them, and that server's own step reports why.
+        // A server that still runs ServiceLB would recreate the DaemonSets. Skip this step in that case; the server's
+        // reload step reports the cause.
         spec.servers().forEach(server -> context.requireSucceeded(StepIds.reload(server)));
         return new ProbeResult.Drifted(
-                Message.list(leftovers),
+                LocalizableMessage.list(leftovers),
                 leftovers.stream()
                         .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
                         .toList());

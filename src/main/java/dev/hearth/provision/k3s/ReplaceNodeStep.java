@@ -7,7 +7,7 @@ import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -42,9 +42,10 @@ import java.util.Set;
  * Lets a new host replace a dead one under the same name. The old Node and its password are deleted first, or the new
  * host would be rejected as a duplicate (docs/facts.md, k3s: joining).
  *
- * <p>This happens only if the host has no k3s data and the Node is NotReady. A Node that is still Ready at the same IP
- * address has not timed out yet, and one with the same machine ID is this host at a former address. A server whose disk
- * came back empty is also a replacement, even though k3s starts on it.
+ * <p>This happens only if the host has no k3s data and the Node is NotReady. If the Node is still Ready at the same IP
+ * address, Kubernetes has not yet noticed that the old host is gone. If the Node has the same machine ID, it is this
+ * host at a former address. A server whose data disk is now empty also counts as a replacement, even though k3s starts
+ * on it.
  */
 final class ReplaceNodeStep implements Step {
     /** kube-controller-manager reports an unresponsive node as Ready for 40 to 50 s. */
@@ -101,10 +102,10 @@ final class ReplaceNodeStep implements Step {
                         PlannedChange.Verb.REMOVE,
                         MessageKey.PERMANENT_LOSS.of("PersistentVolume " + volume.title()),
                         node.name())));
-        Message ready = existing.map(
-                        found -> Message.verbatim("Ready=" + found.conditions().getOrDefault("Ready", "-")))
+        LocalizableMessage ready = existing.map(found -> LocalizableMessage.verbatim(
+                        "Ready=" + found.conditions().getOrDefault("Ready", "-")))
                 .orElse(MessageKey.NOT_FOUND.of("Node " + node.name()));
-        return new ProbeResult.Drifted(Message.list(MessageKey.NODE_DATA_MISSING.of(), ready), changes);
+        return new ProbeResult.Drifted(LocalizableMessage.list(MessageKey.NODE_DATA_MISSING.of(), ready), changes);
     }
 
     @Override
@@ -113,8 +114,9 @@ final class ReplaceNodeStep implements Step {
             return;
         }
         if (ports.shell(node).unitState(NodeConfigs.unitName(node)).isStarted()) {
-            // Rejected as a duplicate of itself, k3s restarts in a loop, which keeps the Node Ready.
-            context.log(Message.verbatim("systemctl stop " + NodeConfigs.unitName(node)));
+            // Stop k3s first. The cluster rejects it as a duplicate of the old Node, so it restarts in a loop, which
+            // keeps that Node Ready.
+            context.log(LocalizableMessage.verbatim("systemctl stop " + NodeConfigs.unitName(node)));
             ports.shell(node).runChecked(NodeCommands.stopUnit(NodeConfigs.unitName(node)));
         }
         for (Duration waited = Duration.ZERO;
@@ -127,7 +129,7 @@ final class ReplaceNodeStep implements Step {
             }
             context.reportProgress(
                     (double) waited.toSeconds() / NOT_READY_TIMEOUT.toSeconds(),
-                    Message.verbatim("Node " + node.name() + " Ready=True"));
+                    LocalizableMessage.verbatim("Node " + node.name() + " Ready=True"));
             context.sleep(POLL_INTERVAL);
         }
         lostVolumes(context)
@@ -142,8 +144,9 @@ final class ReplaceNodeStep implements Step {
     }
 
     /**
-     * Returns whether the Node, if there is one, is this same host: it had data at the first probe, or k3s has been
-     * started since. A rejected server is also started and has an etcd directory, but that is empty.
+     * Returns whether an existing Node belongs to this host: the host had k3s data at the first probe, or k3s has been
+     * started on it since. For a server, being started is not enough, because a rejected server is started too; its
+     * etcd directory must also contain data.
      */
     private boolean isSameHost(StepContext context) throws ProblemException, InterruptedException {
         return node.equals(context.require(OutputKeys.EXISTING_CLUSTER).leadServer())
@@ -189,8 +192,8 @@ final class ReplaceNodeStep implements Step {
     }
 
     /**
-     * Returns the volumes that existed only on the old disk. Pods get them again, but empty. A server that only changed
-     * its IP address still has its volumes.
+     * Returns the volumes that existed only on the old disk. Pods will still mount these volumes, but find them empty.
+     * A server that only changed its IP address still has its volumes.
      */
     private List<LocalVolume> lostVolumes(StepContext context) throws ProblemException, InterruptedException {
         List<LocalVolume> lost = new ArrayList<>();

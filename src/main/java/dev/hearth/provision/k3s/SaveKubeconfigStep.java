@@ -83,8 +83,9 @@ final class SaveKubeconfigStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns whether the stored kubeconfig can stay. Each server signs its own admin certificate, so one from another
-     * server is kept while the API server accepts it, until one that expires later is available.
+     * Returns whether the stored kubeconfig can be kept. Each server signs its own admin certificate, so the stored
+     * kubeconfig may differ from the one just read. It is kept as long as the API server accepts it and no kubeconfig
+     * that expires later is available.
      */
     private boolean isStoredValid(StepContext context) throws InterruptedException {
         String vip = spec.addresses().vip().toString();
@@ -106,7 +107,8 @@ final class SaveKubeconfigStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns the newest kubeconfig. k3s may have restarted since it was read, in which case it has signed a new one.
+     * Returns the newest kubeconfig. k3s may have restarted since an earlier step read the kubeconfig, in which case
+     * k3s has signed a new one.
      */
     private Secret latestKubeconfig(StepContext context) throws ProblemException, InterruptedException {
         Secret fromServer = context.require(OutputKeys.KUBECONFIG);

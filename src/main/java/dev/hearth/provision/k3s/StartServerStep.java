@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -77,28 +77,30 @@ final class StartServerStep implements Step, ScriptExportable {
         SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
         List<NodeSpec> stopped = serversNeededForQuorum(context);
         if (state.isRunning() && stopped.isEmpty()) {
-            return ProbeResult.satisfied(Message.verbatim(node.name() + " k3s " + state));
+            return ProbeResult.satisfied(LocalizableMessage.verbatim(node.name() + " k3s " + state));
         }
         if (node.adopted() && !state.isRunning()) {
             return new ProbeResult.Impossible(
-                    AdoptedClusterRules.nodeOfflineProblem(node, Message.verbatim("k3s " + state)));
+                    AdoptedClusterRules.nodeOfflineProblem(node, LocalizableMessage.verbatim("k3s " + state)));
         }
         if (node.equals(spec.firstServer()) && !state.isRunning()) {
             context.requireSucceeded(StepIds.install(node));
         }
-        Optional<Problem> cause = StartupDiagnosis.findFatalCause(context, node, shell, state);
+        Optional<Problem> cause = K3sStartupDiagnosis.findFatalCause(context, node, shell, state);
         Optional<Problem> quorumLoss = cause.isEmpty() && context.wasApplied() && stopped.isEmpty()
                 ? QuorumLossCheck.check(spec, ports, context)
                 : Optional.empty();
         if (quorumLoss.isPresent()) {
-            return new ProbeResult.Stalled(Message.verbatim(node.name() + " k3s " + state), quorumLoss.get());
+            return new ProbeResult.Stalled(
+                    LocalizableMessage.verbatim(node.name() + " k3s " + state), quorumLoss.get());
         }
         List<PlannedChange> changes = Stream.concat(
                         state.isRunning() ? Stream.empty() : Stream.of(node), stopped.stream())
                 .map(server -> new PlannedChange(PlannedChange.Verb.START, "k3s.service", server.name()))
                 .toList();
         return cause.<ProbeResult>map(ProbeResult.Impossible::new)
-                .orElseGet(() -> new ProbeResult.Needed(Message.verbatim(node.name() + " k3s " + state), changes));
+                .orElseGet(() ->
+                        new ProbeResult.Needed(LocalizableMessage.verbatim(node.name() + " k3s " + state), changes));
     }
 
     @Override
@@ -115,12 +117,12 @@ final class StartServerStep implements Step, ScriptExportable {
                 .allMatch(server -> existingK3s(context, server)
                         .filter(k3s -> !k3s.etcdMember() && k3s.caFingerprint().isEmpty())
                         .isPresent())) {
-            // This is a new cluster. The kubeconfig of an earlier cluster with the same name would make it look like a
-            // different one.
+            // This is a new cluster, so archive the kubeconfig of any earlier cluster with the same name. Its CA would
+            // make the new servers appear to belong to a different cluster.
             ports.kubeconfigs().archive(ports.kubeconfig());
             if (!ports.artifacts().loadReleases(spec.sources()).equals(releases)) {
-                // The earlier cluster's versions no longer apply either. A run that is interrupted here resumes with
-                // these.
+                // Also replace the earlier cluster's recorded component versions, so that a run that is interrupted
+                // here resumes with the new ones.
                 ports.artifacts().recordReleases(spec.sources(), releases);
             }
         }
@@ -164,8 +166,8 @@ final class StartServerStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns whether the API server is ready. If so, it has quorum regardless of the data on other servers, and stale
-     * data from before a restore must not be started.
+     * Returns whether the API server is ready. If so, etcd has quorum regardless of the data on other servers. Those
+     * servers must then not be started here, because their data may predate a restore.
      */
     private boolean isApiReady(NodeSpec lead) throws ProblemException, InterruptedException {
         Optional<Secret> kubeconfig = ports.shell(lead).readKubeconfig();

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -24,14 +24,14 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.port.ArtifactRepository;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
-import dev.hearth.provision.step.TransferReports;
+import dev.hearth.provision.step.TransferMessages;
 import dev.hearth.support.ShellQuoting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ final class UploadK3sStep implements Step, ScriptExportable {
                 Edge.hard(StepIds.facts(node), "facts"),
                 Edge.hard(StepIds.DETECT_CLUSTER, "standing")));
         NodeSpec first = spec.firstServer();
-        // The first server goes first, because all others wait for it.
+        // Upload to the first server before the other nodes, because they all have to wait for that server.
         if (!node.equals(first) && !first.adopted()) {
             edges.add(Edge.ordering(StepIds.uploadK3s(first), "first"));
         }
@@ -122,7 +122,7 @@ final class UploadK3sStep implements Step, ScriptExportable {
         }
         return ProbeResult.needed(
                 checksum.isPresent()
-                        ? Message.verbatim(
+                        ? LocalizableMessage.verbatim(
                                 K3sPaths.BINARY + " sha256 " + checksum.get().substring(0, 12))
                         : MessageKey.NOT_FOUND.of(K3sPaths.BINARY),
                 new PlannedChange(PlannedChange.Verb.UPLOAD, K3sPaths.BINARY, node.name()));
@@ -131,7 +131,7 @@ final class UploadK3sStep implements Step, ScriptExportable {
     /** Returns the version of the cluster that the node would join, if its minor version differs. */
     private Optional<String> findMinorVersionSkew(Releases.K3s k3s, StepContext context)
             throws ProblemException, InterruptedException {
-        ExistingCluster existing = context.require(OutputKeys.EXISTING_CLUSTER);
+        ClusterDetectionResult existing = context.require(OutputKeys.EXISTING_CLUSTER);
         return existing.initialized()
                 ? ports.shell(existing.leadServer())
                         .k3sVersion()
@@ -140,7 +140,8 @@ final class UploadK3sStep implements Step, ScriptExportable {
     }
 
     private static ProbeResult upToDate(String checksum) {
-        return ProbeResult.satisfied(Message.verbatim(K3sPaths.BINARY + " sha256 " + checksum.substring(0, 12)));
+        return ProbeResult.satisfied(
+                LocalizableMessage.verbatim(K3sPaths.BINARY + " sha256 " + checksum.substring(0, 12)));
     }
 
     /**
@@ -192,7 +193,8 @@ final class UploadK3sStep implements Step, ScriptExportable {
         ArtifactRepository.CachedFile binary =
                 context.require(OutputKeys.binary(facts.arch().orElseThrow()));
         NodeClient shell = ports.shell(node);
-        shell.host().upload(binary.file(), K3sPaths.BINARY, "0755", binary.sha256(), TransferReports.progress(context));
+        shell.host()
+                .upload(binary.file(), K3sPaths.BINARY, "0755", binary.sha256(), TransferMessages.progress(context));
         // The upload has just computed the checksum from the node's disk.
         shell.fileStamp(K3sPaths.BINARY)
                 .ifPresent(stamp -> ports.artifacts().storeDerived(cacheKey(facts, stamp), binary::sha256));

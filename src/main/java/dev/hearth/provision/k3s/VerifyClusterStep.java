@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.RolloutStatus;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -68,7 +68,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = ports.openApiAtVip(spec, context);
         List<KubernetesNode> found = api.nodes();
-        List<Message> missing = new ArrayList<>();
+        List<LocalizableMessage> missing = new ArrayList<>();
         Set<String> offlineBefore = context.find(OutputKeys.MEMBERS_BEFORE)
                 .map(ClusterMembers::offlineNodes)
                 .orElse(Set.of());
@@ -82,7 +82,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
             if (!membership.isComplete() && offlineBefore.contains(node.name())) {
                 offline.add(node.name());
             } else if (!membership.isComplete()) {
-                missing.add(Message.words(node.name(), membership.summary()));
+                missing.add(LocalizableMessage.words(node.name(), membership.summary()));
             }
         }
         List<KubernetesNode> cordoned = cordonedForRemoval(found);
@@ -100,30 +100,32 @@ final class VerifyClusterStep implements Step, ScriptExportable {
         Optional<RolloutStatus> kubeVip = api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET);
         if (!spec.isAdopted()
                 && kubeVip.filter(status -> isRolledOut(status, offline)).isEmpty()) {
-            missing.add(kubeVip.map(status -> Message.words(KubeVipManifests.DAEMON_SET, status.summary()))
+            missing.add(kubeVip.map(status -> LocalizableMessage.words(KubeVipManifests.DAEMON_SET, status.summary()))
                     .orElse(MessageKey.NOT_FOUND.of(KubeVipManifests.DAEMON_SET)));
         }
         long ready = found.stream().filter(KubernetesNode::isReady).count();
         long voters = found.stream().filter(KubernetesNode::isEtcdVoter).count();
         if (missing.isEmpty()) {
             Optional<NodeSpec> apiNode = spec.apiNode();
-            Message address = apiNode.isPresent()
+            LocalizableMessage address = apiNode.isPresent()
                     ? MessageKey.API_REACHABLE.of(
                             apiNode.get().address(), apiNode.get().name())
                     : MessageKey.VIP_HOLDER.of(
                             spec.addresses().vip(),
                             api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
                                     .orElse("?"));
-            return ProbeResult.satisfied(Message.clauses(
-                    Message.list(MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address),
-                    offline.isEmpty() ? Message.EMPTY : MessageKey.STILL_OFFLINE.of(offline)));
+            return ProbeResult.satisfied(LocalizableMessage.clauses(
+                    LocalizableMessage.list(
+                            MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address),
+                    offline.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.STILL_OFFLINE.of(offline)));
         }
-        Message summary = Message.clauses(missing);
+        LocalizableMessage summary = LocalizableMessage.clauses(missing);
         return found.stream()
                 .map(VerifyClusterStep::findPressure)
                 .flatMap(Optional::stream)
                 .findFirst()
-                .<ProbeResult>map(problem -> new ProbeResult.Stalled(Message.clauses(summary, problem.args()), problem))
+                .<ProbeResult>map(problem ->
+                        new ProbeResult.Stalled(LocalizableMessage.clauses(summary, problem.args()), problem))
                 .orElseGet(() -> ProbeResult.needed(summary));
     }
 

@@ -4,7 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -79,13 +79,13 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
         K3sConfig desired = desiredConfig(existing, shell, context);
         boolean member = context.require(OutputKeys.facts(node.name())).k3s().hasServerData();
         List<String> userSettings = NodeConfigFile.findUserSettings(text.get(), desired);
-        Message differences = existing.map(
-                        config -> Message.list(NodeConfigs.differences(spec, node, config, desired, member)))
-                .orElseGet(() -> Message.list(MessageKey.CONFIG_FORMAT.of(), userSettings));
+        LocalizableMessage differences = existing.map(
+                        config -> LocalizableMessage.list(NodeConfigs.differences(spec, node, config, desired, member)))
+                .orElseGet(() -> LocalizableMessage.list(MessageKey.CONFIG_FORMAT.of(), userSettings));
         if (differences.isEmpty()) {
-            return ProbeResult.satisfied(Message.verbatim(K3sPaths.CONFIG));
+            return ProbeResult.satisfied(LocalizableMessage.verbatim(K3sPaths.CONFIG));
         }
-        Message reason = MessageKey.CONFIG_DIFFERS.of(K3sPaths.CONFIG, differences);
+        LocalizableMessage reason = MessageKey.CONFIG_DIFFERS.of(K3sPaths.CONFIG, differences);
         List<PlannedChange> changes = NodeConfigFile.changes(node.name(), userSettings);
         return shell.unitState(NodeConfigs.unitName(node)).isStarted()
                 ? new ProbeResult.Drifted(reason, changes)

@@ -2,7 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -53,7 +53,7 @@ final class WriteRegistriesStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Optional<String> text = ports.shell(node).readFile(K3sPaths.REGISTRIES);
         if (text.filter(desired.revealText()::equals).isPresent()) {
-            return ProbeResult.satisfied(Message.verbatim(K3sPaths.REGISTRIES));
+            return ProbeResult.satisfied(LocalizableMessage.verbatim(K3sPaths.REGISTRIES));
         }
         if (text.isPresent() && !RegistriesFile.isWrittenByHearth(text.get())) {
             return new ProbeResult.Impossible(Problem.blocking(

@@ -3,7 +3,7 @@ package dev.hearth.provision.kubevip;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
@@ -63,7 +63,7 @@ public final class AwaitVipStep implements Step, ScriptExportable {
         Optional<LocalNetwork.ApiPingResult> response = ports.network().pingApi(vip, Duration.ofSeconds(2));
         if (response.isEmpty() || !response.get().pong()) {
             return diagnoseUnreachable(
-                    Message.list(
+                    LocalizableMessage.list(
                             MessageKey.UNREACHABLE.of(vip), leaseHolder(context).map(MessageKey.LEASE_HOLDER::of)),
                     context);
         }
@@ -80,14 +80,14 @@ public final class AwaitVipStep implements Step, ScriptExportable {
                             shorten(expected))));
         }
         if (!response.get().sans().contains(vip.toString())) {
-            return ProbeResult.needed(Message.join(
+            return ProbeResult.needed(LocalizableMessage.join(
                     ": ",
                     MessageKey.MISSING_SAN.of(vip),
-                    Message.list(response.get().sans())));
+                    LocalizableMessage.list(response.get().sans())));
         }
         return new ProbeResult.Satisfied(
                 StepOutputs.of(OutputKeys.VIP, vip),
-                Message.list(
+                LocalizableMessage.list(
                         MessageKey.VIP_REACHABLE.of(vip), leaseHolder(context).map(MessageKey.LEASE_HOLDER::of)));
     }
 
@@ -108,14 +108,14 @@ public final class AwaitVipStep implements Step, ScriptExportable {
     }
 
     /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */
-    private ProbeResult diagnoseUnreachable(Message reason, StepContext context)
+    private ProbeResult diagnoseUnreachable(LocalizableMessage reason, StepContext context)
             throws ProblemException, InterruptedException {
         Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, api -> {
-            Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
+            Optional<LiveObject> kubeVip = api.objects().get(KubeVipSettingsReader.DAEMON_SET);
             return kubeVip.isPresent() ? PodFailure.of(kubeVip.get(), api.objects()) : Optional.empty();
         });
-        return failure.<ProbeResult>map(
-                        found -> new ProbeResult.Stalled(Message.list(reason, found.summary()), found.problem()))
+        return failure.<ProbeResult>map(found ->
+                        new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
                 .orElseGet(() -> ProbeResult.needed(reason));
     }
 

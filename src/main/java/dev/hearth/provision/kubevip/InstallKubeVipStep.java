@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -109,12 +109,12 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
         if (changes.isEmpty()) {
             return ProbeResult.satisfied(MessageKey.UP_TO_DATE.of("kube-vip " + release.version()));
         }
-        Optional<Message> upgraded = NewerVersionCheck.findNewer(manifests, api, ports.gitOps());
+        Optional<LocalizableMessage> upgraded = NewerVersionCheck.findNewer(manifests, api, ports.gitOps());
         if (upgraded.isPresent()) {
             return ProbeResult.satisfied(upgraded.get());
         }
-        Message reason =
-                Message.list(changes.stream().map(PlannedChange::subject).toList());
+        LocalizableMessage reason = LocalizableMessage.list(
+                changes.stream().map(PlannedChange::subject).toList());
         return drifted ? new ProbeResult.Drifted(reason, changes) : new ProbeResult.Needed(reason, changes);
     }
 
@@ -165,8 +165,8 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
      */
     private void requireUnusedVip(StepContext context) throws ProblemException, InterruptedException {
         String vip = spec.addresses().vip().toString();
-        Optional<LiveObject> existing = ApiFailover.call(spec, ports, context, LiveKubeVip::findContainer);
-        if (existing.flatMap(container -> LiveKubeVip.findEnv(container, "address"))
+        Optional<LiveObject> existing = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findContainer);
+        if (existing.flatMap(container -> KubeVipSettingsReader.findEnv(container, "address"))
                 .filter(vip::equals)
                 .isPresent()) {
             return;
@@ -182,10 +182,10 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
     /**
      * Returns the manifests with the network interface on which kube-vip announces the VIP.
      *
-     * <p>If no interface is named, each server uses that of its first default route. None is named if that is correct
-     * on all servers (a server with another interface name may join later), or if the names differ. A running kube-vip
-     * keeps its setting until it is known to be wrong for a server, because changing it restarts kube-vip on all of
-     * them.
+     * <p>If the manifests name no interface, each server uses the interface of its first default route. No interface is
+     * named if that default is correct on all servers, so that a server with another interface name can join later, or
+     * if the servers' interface names differ. A running kube-vip keeps its setting until the setting is known to be
+     * wrong for a server, because changing it restarts kube-vip on all servers.
      */
     private List<KubernetesManifest> manifests(KubernetesApi api, StepContext context)
             throws ProblemException, InterruptedException {
@@ -205,9 +205,9 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
                                 .filter(interfaces::contains)
                                 .isPresent());
         EtcdTiming timing = EtcdTiming.of(spec, context);
-        Optional<LiveObject> existing = LiveKubeVip.findContainer(api);
+        Optional<LiveObject> existing = KubeVipSettingsReader.findContainer(api);
         if (existing.isPresent()) {
-            Optional<String> configured = LiveKubeVip.findEnv(existing.get(), "vip_interface");
+            Optional<String> configured = KubeVipSettingsReader.findEnv(existing.get(), "vip_interface");
             boolean wrongRoute = !byRoute
                     && serverFacts.stream()
                             .anyMatch(facts -> facts.defaultRouteInterface()

@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -13,12 +13,12 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.StepIds;
 import java.util.ArrayList;
@@ -56,12 +56,12 @@ public final class KubeVipComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(StepIds.VERIFY);
+        return InstallOrderEdges.after(StepIds.VERIFY);
     }
 
     @Override
     public Optional<GitOpsApplication> application() {
-        // Argo CD must not manage what the API server's address depends on.
+        // kube-vip is not managed by Argo CD, because the API server's address depends on it.
         return Optional.empty();
     }
 
@@ -97,7 +97,7 @@ public final class KubeVipComponent implements Component {
                     MessageKey.UNREACHABLE.of(vip),
                     List.of(Problem.blocking(ProblemCode.VIP_UNREACHABLE, Map.of("vip", vip))));
         }
-        Message holder = context.api()
+        LocalizableMessage holder = context.api()
                 .leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
                 .map(node -> MessageKey.VIP_HOLDER.of(vip, node))
                 .orElseGet(() -> MessageKey.VIP_REACHABLE.of(vip));

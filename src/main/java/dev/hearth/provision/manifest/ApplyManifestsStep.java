@@ -6,7 +6,7 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -42,10 +42,10 @@ import java.util.stream.Stream;
  * Applies a component's objects and waits until its pods are ready. An object that Argo CD tracks and the user changed
  * in Git is neither reported as drift nor repaired. A deleted object is recreated, unless its file was deleted too.
  */
-public final class ApplyManifestsStep implements Step, GitManaged, ScriptExportable {
+public final class ApplyManifestsStep implements Step, GitManifestSource, ScriptExportable {
     /**
-     * Together with the poll limit, this bounds how long Argo CD gets to pick up a commit before the manifests are
-     * applied directly.
+     * Together with {@link #MAX_POLLS}, this limits how long the step waits for Argo CD to pick up a commit before it
+     * applies the manifests directly.
      */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -90,7 +90,7 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
          *
          * @return a description of what is missing, or empty if the condition holds
          */
-        Optional<Message> findUnmetCondition(KubernetesApi api, StepContext context)
+        Optional<LocalizableMessage> findUnmetCondition(KubernetesApi api, StepContext context)
                 throws ProblemException, InterruptedException;
     }
 
@@ -133,7 +133,7 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
      * Returns the poll target for a step that waits for several workloads. The probe result names the one that is not
      * ready.
      */
-    public static Message podsIn(String namespace) {
+    public static LocalizableMessage podsIn(String namespace) {
         return MessageKey.PODS_IN_NAMESPACE.of(namespace);
     }
 
@@ -166,24 +166,26 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
         }
         List<PlannedChange> changes = comparison.changes();
         if (!changes.isEmpty()) {
-            Optional<Message> upgraded = NewerVersionCheck.findNewer(workloads.manifests(context), api, ports.gitOps());
+            Optional<LocalizableMessage> upgraded =
+                    NewerVersionCheck.findNewer(workloads.manifests(context), api, ports.gitOps());
             if (upgraded.isPresent()) {
                 return ProbeResult.satisfied(upgraded.get());
             }
             return comparison.hasDrift()
                     ? new ProbeResult.Drifted(
-                            Message.abbreviate(
+                            LocalizableMessage.abbreviate(
                                     changes.stream().map(PlannedChange::subject).toList()),
                             changes)
                     : new ProbeResult.Needed(
-                            Message.abbreviate(
+                            LocalizableMessage.abbreviate(
                                     changes.stream().map(PlannedChange::subject).toList()),
                             changes);
         }
         if (!comparison.awaitingSync().isEmpty()) {
-            return ProbeResult.needed(MessageKey.AWAITING_SYNC.of(Message.abbreviate(comparison.awaitingSync().stream()
-                    .map(each -> each.desired().ref().toString())
-                    .toList())));
+            return ProbeResult.needed(
+                    MessageKey.AWAITING_SYNC.of(LocalizableMessage.abbreviate(comparison.awaitingSync().stream()
+                            .map(each -> each.desired().ref().toString())
+                            .toList())));
         }
         // Do not wait for a SealedSecret that the user resealed in Git, which decrypts to the user's value, or for
         // objects that the user removed there.
@@ -191,20 +193,20 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
                 || (comparison.userModifiedCount() == manifests.size()
                         && manifests.stream()
                                 .allMatch(manifest -> manifest.ref().kind().equals(SealedSecretSpec.KIND)));
-        Message applied = manifests.size() == 1
-                ? Message.verbatim(manifests.getFirst().ref())
+        LocalizableMessage applied = manifests.size() == 1
+                ? LocalizableMessage.verbatim(manifests.getFirst().ref())
                 : MessageKey.OBJECT_COUNT.of(manifests.size());
-        Message checked = userManaged
+        LocalizableMessage checked = userManaged
                         || readiness.equals(NO_EXTRA_CHECK)
                         || applied.equals(info.retryPolicy().pollTarget())
-                ? Message.EMPTY
+                ? LocalizableMessage.EMPTY
                 : info.retryPolicy().pollTarget();
-        Message evidence = Message.list(
+        LocalizableMessage evidence = LocalizableMessage.list(
                 applied,
                 checked,
                 comparison.userModifiedCount() > 0
                         ? MessageKey.CUSTOMIZED_IN_GIT.of(comparison.userModifiedCount())
-                        : Message.EMPTY);
+                        : LocalizableMessage.EMPTY);
         Optional<ProbeResult> pods = checkWorkloads(api, manifests);
         Optional<ProbeResult> missing = pods.isPresent() || userManaged
                 ? pods
@@ -252,7 +254,7 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String application : waiting) {
             revisions.put(application, revision(application, api));
-            // Argo CD polls Git only every few minutes.
+            // Request a refresh, because Argo CD polls Git only every few minutes.
             api.objects()
                     .annotate(
                             ArgoCdManifests.application(application),
@@ -263,8 +265,9 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
                 context.sleep(POLL_INTERVAL);
             }
         }
-        // Hearth still co-owns fields that the plan no longer sets, and they disappear only when both managers release
-        // them. Git has the same content, so Argo CD does not revert this.
+        // Apply directly as well. Hearth's field manager still co-owns fields that the plan no longer sets, and they
+        // are removed only when both Hearth and Argo CD release them. Git has the same content, so Argo CD does not
+        // revert this.
         applyInOrder(comparison.coOwned(), api, context);
     }
 
@@ -330,11 +333,11 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
         if (rollout.isComplete() || (rollout.desired() == 0 && !ref.kind().equals("DaemonSet"))) {
             return Optional.empty();
         }
-        Message reason = Message.words(ref, rollout.summary());
+        LocalizableMessage reason = LocalizableMessage.words(ref, rollout.summary());
         Optional<PodFailure> failure = PodFailure.of(workload.get(), api.objects());
         return Optional.of(failure.<ProbeResult>map(found -> found.permanent()
                         ? new ProbeResult.Impossible(found.problem())
-                        : new ProbeResult.Stalled(Message.list(reason, found.summary()), found.problem()))
+                        : new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
                 .orElseGet(() -> ProbeResult.needed(reason)));
     }
 }

@@ -3,7 +3,7 @@ package dev.hearth.provision.manifest;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
  */
 public final class AwaitWebhookStep implements Step, ScriptExportable {
     /**
-     * Errors of a call that is lost in the network. Unlike a refusal while the pod is starting, they do not resolve by
-     * waiting (docs/facts.md, cert-manager: webhook).
+     * Matches the errors of a webhook call that was lost in the network. Unlike a refused connection while the pod is
+     * starting, these errors do not go away by waiting (docs/facts.md, cert-manager: webhook).
      */
     private static final Pattern NETWORK_FAILURE =
             Pattern.compile("deadline exceeded|i/o timeout|no route to host|Client.Timeout");
@@ -61,8 +61,10 @@ public final class AwaitWebhookStep implements Step, ScriptExportable {
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.WEBHOOK_SILENT) {
                 return NETWORK_FAILURE.matcher(e.problem().detail()).find()
-                        ? new ProbeResult.Stalled(Message.verbatim(e.problem().detail()), e.problem())
-                        : ProbeResult.needed(Message.verbatim(e.problem().detail()));
+                        ? new ProbeResult.Stalled(
+                                LocalizableMessage.verbatim(e.problem().detail()), e.problem())
+                        : ProbeResult.needed(
+                                LocalizableMessage.verbatim(e.problem().detail()));
             }
             throw e;
         }

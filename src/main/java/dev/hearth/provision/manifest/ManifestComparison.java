@@ -103,7 +103,7 @@ record ManifestComparison(List<Row> rows) {
 
     /**
      * Returns those of the objects that the user removed from Git. If the repository is unreadable, returns none, so
-     * that all missing objects are created: access to the repository may depend on them.
+     * that all missing objects are created, because access to the repository may depend on those objects.
      */
     static Set<ObjectRef> findRemovedByUser(List<ObjectRef> objects, KubernetesApi api, GitOpsRepository gitOps)
             throws ProblemException, InterruptedException {

@@ -4,7 +4,7 @@ package dev.hearth.provision.manifest;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ImageName;
@@ -30,10 +30,11 @@ public final class NewerVersionCheck {
     private record ImagePair(ImageName planned, ImageName running) {}
 
     /**
-     * Returns the running and planned versions as evidence. Returns empty if the running version is not newer, or is
-     * newer only through the user's change in Git, in which case everything else still follows the plan.
+     * Returns the running and planned versions if the running version is newer. Returns empty if it is not, or if it is
+     * newer only because the user changed an image in Git; in that case the rest of the component still follows the
+     * plan.
      */
-    public static Optional<Message> findNewer(
+    public static Optional<LocalizableMessage> findNewer(
             Collection<KubernetesManifest> planned, KubernetesApi api, GitOpsRepository gitOps)
             throws ProblemException, InterruptedException {
         List<KubernetesManifest> workloads = planned.stream()
@@ -56,7 +57,7 @@ public final class NewerVersionCheck {
      * Takes the tag that most of a component's images have as its version, because a supporting image, such as Argo
      * CD's Redis, may be upgraded on its own.
      */
-    private static Optional<Message> compareVersions(List<KubernetesManifest> workloads, KubernetesApi api)
+    private static Optional<LocalizableMessage> compareVersions(List<KubernetesManifest> workloads, KubernetesApi api)
             throws ProblemException, InterruptedException {
         List<ImagePair> pairs = Parallel.map(workloads, manifest -> {
                     Set<String> running = api.objects()

@@ -47,7 +47,7 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
                 .toList();
         Optional<PodFailure> fromStatus =
                 pods.stream().map(PodFailure::of).flatMap(Optional::stream).findFirst();
-        return fromStatus.isPresent() ? fromStatus : SandboxFailures.of(pods, objects);
+        return fromStatus.isPresent() ? fromStatus : PodSandboxFailures.of(pods, objects);
     }
 
     /**
@@ -119,7 +119,8 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
                                 "node",
                                 pod.text("spec", "nodeName").orElse("?")))
                 .withDetail(message);
-        // The kubelet reports a back-off only after it has retried.
+        // A missing image counts as permanent only after ErrImagePull has turned into a back-off, which the kubelet
+        // reports once it has retried.
         return new PodFailure(
                 reason + " " + image, problem, code == ProblemCode.IMAGE_MISSING && !reason.equals("ErrImagePull"));
     }

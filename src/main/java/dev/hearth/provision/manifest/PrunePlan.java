@@ -84,7 +84,10 @@ public record PrunePlan(List<Row> rows) {
                 .toList());
     }
 
-    /** Returns the removals. A file and its object are separate changes. */
+    /**
+     * Returns the planned removals. Removing a file from Git and deleting its object from the cluster are listed as
+     * separate changes.
+     */
     public List<PlannedChange> changes() {
         List<PlannedChange> changes = new ArrayList<>();
         rows.stream()
@@ -131,7 +134,10 @@ public record PrunePlan(List<Row> rows) {
         }
     }
 
-    /** Returns whether Argo CD still wants one of the objects, which would be recreated if it were deleted now. */
+    /**
+     * Returns whether Argo CD still has one of the objects in its desired state, and would therefore recreate the
+     * object if it were deleted now.
+     */
     private boolean isStillWantedByArgoCd(KubernetesObjects objects) throws ProblemException, InterruptedException {
         Set<ObjectRef> wanted = new HashSet<>();
         for (Row row : rows.stream()
@@ -155,8 +161,8 @@ public record PrunePlan(List<Row> rows) {
     }
 
     /**
-     * Decides by field manager. The label is used only if the API server reports no managers, because it can be copied
-     * and upstream objects lack it.
+     * Returns whether Hearth created the object, judging by its field managers. The managed-by label is used only if
+     * the API server reports no managers, because a label can be copied and upstream objects lack it.
      */
     private static boolean isManagedByHearth(LiveObject object) {
         List<LiveObject> managers = object.items("metadata", "managedFields");

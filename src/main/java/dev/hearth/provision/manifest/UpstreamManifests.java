@@ -7,7 +7,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
-import dev.hearth.manifest.ManifestBundle;
+import dev.hearth.manifest.ManifestListSerializer;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.TransferListener;
@@ -64,7 +64,7 @@ public final class UpstreamManifests {
         }
         String cacheKey = Sha256.hexOfParts(List.of(checksums.toString(), dependsOn.toString()));
         Optional<List<KubernetesManifest>> fromDisk =
-                artifacts.findDerived(cacheKey).map(ManifestBundle::deserialize);
+                artifacts.findDerived(cacheKey).map(ManifestListSerializer::deserialize);
         CacheEntry current = new CacheEntry(
                 checksums, dependsOn, fromDisk.isPresent() ? fromDisk.get() : buildAndCache(cacheKey, transformer));
         memoryCache = new SoftReference<>(current);
@@ -78,7 +78,7 @@ public final class UpstreamManifests {
             objects.add(read(artifacts, file));
         }
         List<KubernetesManifest> manifests = List.copyOf(transformer.transform(objects));
-        artifacts.storeDerived(cacheKey, () -> ManifestBundle.serialize(manifests));
+        artifacts.storeDerived(cacheKey, () -> ManifestListSerializer.serialize(manifests));
         return manifests;
     }
 

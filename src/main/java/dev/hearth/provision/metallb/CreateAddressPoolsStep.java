@@ -18,7 +18,7 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
-import dev.hearth.provision.manifest.GitManaged;
+import dev.hearth.provision.manifest.GitManifestSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ import java.util.Optional;
  * Creates MetalLB's address pools. Before the ingress IP is announced for the first time, the step checks that no other
  * device on the LAN uses it, because the preflight result may be an hour old.
  */
-final class CreateAddressPoolsStep implements Step, GitManaged, ScriptExportable {
+final class CreateAddressPoolsStep implements Step, GitManifestSource, ScriptExportable {
     private final ApplyManifestsStep delegate;
     private final ClusterSpec spec;
     private final StepPorts ports;

@@ -16,13 +16,13 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.MetalLbManifests;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
-import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class MetalLbComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(PlatformStepIds.ADDRESS_POOLS);
+        return InstallOrderEdges.after(PlatformStepIds.ADDRESS_POOLS);
     }
 
     @Override
@@ -68,8 +68,9 @@ public final class MetalLbComponent implements Component {
     }
 
     @Override
-    public List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
-        return List.of(new ImageSource(releases.component(id().value()).file("manifest"), MetalLbManifests.NAMESPACE));
+    public List<ImagePrePullSource> prePulledImages(PlatformSpec platform, Releases releases) {
+        return List.of(
+                new ImagePrePullSource(releases.component(id().value()).file("manifest"), MetalLbManifests.NAMESPACE));
     }
 
     @Override

@@ -12,19 +12,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Moves the address pools from one plan to the next. MetalLB rejects overlapping pools, even temporarily. The general
- * pool therefore gives up its lost addresses first, then Traefik's pool moves, and finally the general pool can take
- * its new addresses.
+ * Changes the address pools from those of the previous plan to those of the new one. MetalLB rejects overlapping pools,
+ * even temporarily. The general pool therefore first gives up the addresses that it no longer has in the new plan, then
+ * Traefik's pool moves, and finally the general pool can take its new addresses.
  */
 final class PoolMigration {
-    /** The webhook reads the other pools from a cache. */
+    /** How long to wait for MetalLB's webhook to see a changed pool, because it reads the other pools from a cache. */
     private static final Duration WEBHOOK_CACHE_DELAY = Duration.ofSeconds(1);
 
     private PoolMigration() {}
 
     /**
-     * Prepares the pools. Changes nothing if one of the user's own pools overlaps, because Services in the general pool
-     * would lose their IP addresses for nothing.
+     * Changes the existing pools so that the planned ones do not overlap them. Changes nothing if one of the user's own
+     * pools overlaps, because the change could not be completed and Services in the general pool would lose their IP
+     * addresses in the attempt.
      */
     static void resolveOverlap(AddressPlan plan, KubernetesApi api, StepContext context)
             throws ProblemException, InterruptedException {

@@ -2,7 +2,7 @@
 package dev.hearth.provision.recovery;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -75,32 +75,32 @@ final class CheckRecoveryKitStep implements Step {
                 .map(SealingKey::certificate)
                 .filter(certificate -> WriteRecoveryKitStep.canUnseal(kitKeys, certificate))
                 .count();
-        List<Message> stale = new ArrayList<>();
+        List<LocalizableMessage> stale = new ArrayList<>();
         if (covered < clusterKeys.size()) {
             stale.add(MessageKey.KIT_KEY_COVERAGE.of(covered, clusterKeys.size()));
         }
         if (kit.file(OpenedRecoveryKit.TOKEN)
                 .filter(context.require(OutputKeys.TOKEN)::equals)
                 .isEmpty()) {
-            stale.add(Message.verbatim(OpenedRecoveryKit.TOKEN));
+            stale.add(LocalizableMessage.verbatim(OpenedRecoveryKit.TOKEN));
         }
         if (!kit.manifests(OpenedRecoveryKit.ISSUERS)
                 .containsAll(RecoveryKitContents.issuerSecrets(api).stream()
                         .map(RecoveryKitContents::toPortableManifest)
                         .toList())) {
-            stale.add(Message.verbatim(OpenedRecoveryKit.ISSUERS));
+            stale.add(LocalizableMessage.verbatim(OpenedRecoveryKit.ISSUERS));
         }
         Optional<Secret> plan = RecoveryKitContents.readPlan(storage.folder());
         if (plan.isPresent()
                 && !plan.map(RecoveryKitContents::significantSettings)
                         .equals(kit.file(OpenedRecoveryKit.PLAN).map(RecoveryKitContents::significantSettings))) {
-            stale.add(Message.verbatim(OpenedRecoveryKit.PLAN));
+            stale.add(LocalizableMessage.verbatim(OpenedRecoveryKit.PLAN));
         }
         return stale.isEmpty()
-                ? ProbeResult.satisfied(
-                        Message.list(MessageKey.KIT_KEYS_VERIFIED.of(covered), MessageKey.KIT_TOKEN_VERIFIED.of()))
+                ? ProbeResult.satisfied(LocalizableMessage.list(
+                        MessageKey.KIT_KEYS_VERIFIED.of(covered), MessageKey.KIT_TOKEN_VERIFIED.of()))
                 : new ProbeResult.Impossible(Problem.blocking(ProblemCode.KIT_STALE, Map.of("path", file.toString()))
-                        .withArg("found", Message.list(stale)));
+                        .withArg("found", LocalizableMessage.list(stale)));
     }
 
     @Override

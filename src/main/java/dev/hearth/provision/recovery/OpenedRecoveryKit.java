@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The decrypted contents of a recovery kit. */
+/**
+ * The decrypted contents of a recovery kit, the backup file with the keys, token and plan that are needed to rebuild a
+ * cluster.
+ */
 public final class OpenedRecoveryKit {
     /** File with the Secrets of all sealing keys, ready to apply. */
     public static final String SEALING_KEYS = "sealing-keys.yaml";
@@ -31,7 +34,7 @@ public final class OpenedRecoveryKit {
      * user's devices trust.
      */
     public static final String ISSUERS = "issuers.yaml";
-    /** The name of that file in older kits, which contain only ACME accounts. */
+    /** The name of the {@link #ISSUERS} file in older kits, where it contains only ACME account keys. */
     private static final String LEGACY_ACCOUNTS = "acme-accounts.yaml";
     /**
      * File with the wildcard certificate's Secret as of when the kit was written. Only an ACME certificate is stored.
@@ -121,7 +124,7 @@ public final class OpenedRecoveryKit {
                 ObjectRef ref = YamlDocuments.refOf(each);
                 if (!ref.apiVersion().equals("v1") || !ref.kind().equals("Secret")) {
                     // The kit may come from an untrusted source, and its contents are applied to the cluster.
-                    throw new IllegalArgumentException("not a Secret");
+                    throw new IllegalArgumentException("The object is not a Secret");
                 }
                 objects.add(new LiveObject(ref, each));
             }

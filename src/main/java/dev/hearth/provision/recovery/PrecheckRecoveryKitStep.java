@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.recovery;
 
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -11,7 +11,7 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.provision.cluster.ExistingClusterReader;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.step.DelegatingStep;
@@ -20,19 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Wraps cluster detection to check the plan's recovery kits early, because the steps that need them run only after the
- * servers have started.
+ * Wraps cluster detection to check the plan's recovery kits early, because the steps that need the kits run only after
+ * the servers have started.
  *
- * <p>For a new cluster the kits are opened; an existing kit belongs to an earlier cluster. The passphrase is required
- * for a new cluster, and for an existing one whose first kit has not been written yet.
+ * <p>For a new cluster the kits are opened, because any kit that already exists belongs to an earlier cluster. The
+ * passphrase is required for a new cluster, and for an existing one whose first kit has not been written yet.
  */
 final class PrecheckRecoveryKitStep extends DelegatingStep {
     private final ExistingClusterReader cluster;
-    private final RecoverySpec recovery;
+    private final RecoveryKitSpec recovery;
     private final RecoveryStorage storage;
 
     PrecheckRecoveryKitStep(
-            Step detectStep, ExistingClusterReader cluster, RecoverySpec recovery, RecoveryStorage storage) {
+            Step detectStep, ExistingClusterReader cluster, RecoveryKitSpec recovery, RecoveryStorage storage) {
         super(detectStep);
         this.cluster = cluster;
         this.recovery = recovery;
@@ -42,10 +42,10 @@ final class PrecheckRecoveryKitStep extends DelegatingStep {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         ProbeResult result = super.probe(context);
-        Optional<ExistingCluster> detected = result instanceof ProbeResult.Satisfied satisfied
+        Optional<ClusterDetectionResult> detected = result instanceof ProbeResult.Satisfied satisfied
                 ? satisfied.outputs().find(OutputKeys.EXISTING_CLUSTER)
                 : Optional.empty();
-        if (detected.filter(ExistingCluster::initialized).isPresent()
+        if (detected.filter(ClusterDetectionResult::initialized).isPresent()
                 && !storage.kits().exists(Path.of(recovery.file()))
                 && lacksSealedSecrets(context)) {
             requirePassphrase();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.recovery;
 
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record RecoveryInstructions(String cluster, String fileName, String backupLocation) {
     private static final String TEMPLATE_DIRECTORY = "/dev/hearth/texts/";
 
-    static RecoveryInstructions of(String cluster, RecoverySpec recovery) {
+    static RecoveryInstructions of(String cluster, RecoveryKitSpec recovery) {
         return new RecoveryInstructions(
                 cluster,
                 String.valueOf(Path.of(recovery.file()).getFileName()),
@@ -26,8 +26,8 @@ record RecoveryInstructions(String cluster, String fileName, String backupLocati
     }
 
     /**
-     * Returns whether a stored README names this cluster, file and backup location. Its wording is ignored, because a
-     * rewritten kit would have to be copied to its backup location again.
+     * Returns whether a stored README names this cluster, kit file and backup location. The wording is ignored, because
+     * rewriting the kit for new wording alone would force the user to copy it to the backup location again.
      */
     boolean matches(String stored) {
         String header = "[^\n]* " + Pattern.quote(cluster) + "\n[^:\n]*: " + Pattern.quote(backupLocation) + "\n";
@@ -35,8 +35,9 @@ record RecoveryInstructions(String cluster, String fileName, String backupLocati
     }
 
     /**
-     * Returns the text that represents the README in the key of a cached kit verification. Its template is never shown
-     * and must not be edited: a different key would make a dry run ask for the passphrase of a verified kit.
+     * Returns the text that represents the README in the cache key of a kit verification. This text is never shown, and
+     * its template must not be edited: a different key would make a dry run ask for the passphrase of a kit that was
+     * already verified.
      */
     String cacheKeyText() {
         return fill("recovery-kit-cache-key.txt");

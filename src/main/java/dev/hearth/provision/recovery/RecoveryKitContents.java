@@ -4,7 +4,7 @@ package dev.hearth.provision.recovery;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -47,9 +47,9 @@ final class RecoveryKitContents {
     }
 
     /**
-     * Returns the existing Secrets that issuers sign with. Rate limits are tied to the ACME account, and the CA that
-     * Hearth created has been installed on devices manually. Other CAs are the user's responsibility; one that renews
-     * itself would make every kit stale.
+     * Returns the existing Secrets that issuers sign with: ACME account keys, because rate limits are tied to the
+     * account, and the CA that Hearth created, because it has been installed on devices manually. Other CAs are the
+     * user's responsibility; including one that renews itself would make the kit outdated at every renewal.
      */
     static List<LiveObject> issuerSecrets(KubernetesApi api) throws ProblemException, InterruptedException {
         List<LiveObject> issuers =
@@ -75,8 +75,8 @@ final class RecoveryKitContents {
     }
 
     /**
-     * Returns the ingress certificate if an ACME server issued it, because those issue few certificates for the same
-     * names (docs/facts.md, cert-manager: limits).
+     * Returns the ingress certificate if an ACME server issued it. It is worth backing up, because ACME servers limit
+     * how many certificates they issue for the same names (docs/facts.md, cert-manager: limits).
      */
     static List<LiveObject> acmeCertificate(KubernetesApi api) throws ProblemException, InterruptedException {
         return api
@@ -123,8 +123,8 @@ final class RecoveryKitContents {
     }
 
     /**
-     * Returns the plan's nodes, Git and certificate settings. A change to any of them would restore a different
-     * cluster. Accepted warnings are ignored.
+     * Returns the parts of a plan whose change makes the kit outdated, because it would restore a different cluster:
+     * the nodes, Git and certificate settings. Accepted preflight warnings are ignored.
      */
     static List<@Nullable Object> significantSettings(Secret plan) {
         try {
@@ -139,7 +139,7 @@ final class RecoveryKitContents {
     }
 
     /** Returns the kit's files other than Kubernetes objects. */
-    static Map<String, Secret> supportingFiles(String cluster, RecoverySpec recovery, Secret token, Path folder)
+    static Map<String, Secret> supportingFiles(String cluster, RecoveryKitSpec recovery, Secret token, Path folder)
             throws ProblemException {
         Map<String, Secret> files = new TreeMap<>();
         files.put(OpenedRecoveryKit.TOKEN, token);

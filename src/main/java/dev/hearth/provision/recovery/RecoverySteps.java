@@ -41,7 +41,7 @@ public final class RecoverySteps {
                 detectStep, new ExistingClusterReader(spec, ports), platform.recovery(), storage);
     }
 
-    /** Returns the step that writes the kit before anything that depends on it is sealed. */
+    /** Returns the step that writes the kit with the sealing key, before any secret is sealed with that key. */
     public static Step initialKitStep(
             ClusterSpec spec, PlatformSpec platform, StepPorts ports, RecoveryStorage storage) {
         return new WriteRecoveryKitStep(

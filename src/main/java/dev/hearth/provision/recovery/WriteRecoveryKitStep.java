@@ -5,9 +5,9 @@ import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -38,20 +38,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Writes the recovery kit.
+ * Writes the recovery kit, the encrypted backup file with the keys, token and plan that are needed to rebuild the
+ * cluster.
  *
- * <p>The probe opens the kit and has its keys decrypt a value that was just sealed with the cluster's keys, because a
- * kit that cannot restore the Secrets is useless. This is skipped if the same file has already been verified against
- * the same inputs.
+ * <p>The probe opens the kit and checks that its keys decrypt a value that was just sealed with the cluster's keys,
+ * because a kit that cannot restore the Secrets is useless. This is skipped if the same file has already been verified
+ * against the same inputs.
  *
- * <p>Keys and accounts that the kit has but the cluster lacks stay in the kit. Its certificate may be older than the
- * cluster's; otherwise every renewal would make the kit stale, and it would have to be copied every other month.
+ * <p>Keys and ACME accounts that the kit has but the cluster lacks stay in the kit. The kit's certificate may be older
+ * than the cluster's; otherwise every renewal would make the kit outdated, and the user would have to back it up again
+ * every other month.
  */
 final class WriteRecoveryKitStep implements Step {
     private final StepInfo info;
     private final boolean complete;
     private final ClusterSpec spec;
-    private final RecoverySpec recovery;
+    private final RecoveryKitSpec recovery;
     private final StepPorts ports;
     private final RecoveryStorage storage;
 
@@ -64,7 +66,7 @@ final class WriteRecoveryKitStep implements Step {
             StepInfo info,
             boolean complete,
             ClusterSpec spec,
-            RecoverySpec recovery,
+            RecoveryKitSpec recovery,
             StepPorts ports,
             RecoveryStorage storage) {
         this.info = info;
@@ -113,7 +115,7 @@ final class WriteRecoveryKitStep implements Step {
         List<SealingKey> clusterKeys = SealingKeyParser.parse(secrets);
         List<SealingKey> stored = kit.sealingKeys();
         rejectForeignKit(kit, stored, clusterKeys, context);
-        List<Message> stale = new ArrayList<>();
+        List<LocalizableMessage> stale = new ArrayList<>();
         long covered = clusterKeys.stream()
                 .map(SealingKey::certificate)
                 .filter(certificate -> canUnseal(stored, certificate))
@@ -125,17 +127,17 @@ final class WriteRecoveryKitStep implements Step {
             if (kit.file(name)
                     .filter(content -> isCurrent(name, content, expected))
                     .isEmpty()) {
-                stale.add(Message.verbatim(name));
+                stale.add(LocalizableMessage.verbatim(name));
             }
         });
         if (!kit.manifests(OpenedRecoveryKit.ISSUERS)
                 .containsAll(issuers.stream()
                         .map(RecoveryKitContents::toPortableManifest)
                         .toList())) {
-            stale.add(Message.verbatim(OpenedRecoveryKit.ISSUERS));
+            stale.add(LocalizableMessage.verbatim(OpenedRecoveryKit.ISSUERS));
         }
         if (hasCertificate && kit.file(OpenedRecoveryKit.CERTIFICATE).isEmpty()) {
-            stale.add(Message.verbatim(OpenedRecoveryKit.CERTIFICATE));
+            stale.add(LocalizableMessage.verbatim(OpenedRecoveryKit.CERTIFICATE));
         }
         if (!stale.isEmpty()) {
             return new ProbeResult.Drifted(MessageKey.KIT_OUTDATED.of(stale), List.of(change()));
@@ -144,18 +146,19 @@ final class WriteRecoveryKitStep implements Step {
         return satisfied(MessageKey.KIT_KEYS_VERIFIED.of(covered));
     }
 
-    private ProbeResult satisfied(Message verification) {
+    private ProbeResult satisfied(LocalizableMessage verification) {
         if (isLocalPreparation()) {
             try {
                 writeMarker();
             } catch (ProblemException e) {
-                // The kit is valid regardless, and the next probe writes the marker.
+                // Ignore the failure to write the marker file, which records that this computer has a kit. The kit is
+                // valid regardless, and the next probe tries again.
             }
         }
-        Message copyLocation = recovery.backupLocation() == null
+        LocalizableMessage copyLocation = recovery.backupLocation() == null
                 ? MessageKey.KIT_NO_BACKUP.of()
                 : MessageKey.KIT_BACKUP.of(recovery.backupLocation());
-        return ProbeResult.satisfied(Message.list(verification, copyLocation));
+        return ProbeResult.satisfied(LocalizableMessage.list(verification, copyLocation));
     }
 
     /**

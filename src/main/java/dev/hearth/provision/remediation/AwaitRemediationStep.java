@@ -26,8 +26,8 @@ final class AwaitRemediationStep extends DelegatingStep {
     }
 
     /**
-     * Probes the wrapped step. Its failure may be exactly what a remediation fixes: a dry run cannot tell, and a run
-     * whose remediation failed reports that instead.
+     * Probes the wrapped step. A failure of that probe may be exactly what a remediation fixes. A dry run therefore
+     * cannot know the result yet, and a run whose remediation failed reports the remediation's failure instead.
      */
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {

@@ -2,7 +2,7 @@
 package dev.hearth.provision.remediation;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -39,7 +39,8 @@ record NodeReboot(NodeSpec node, StepPorts ports) {
         String lastStatus = "";
         for (Duration waited = Duration.ZERO; waited.compareTo(TIMEOUT) < 0; waited = waited.plus(POLL_INTERVAL)) {
             context.reportProgress(
-                    (double) waited.toSeconds() / TIMEOUT.toSeconds(), Message.verbatim("boot_id " + lastStatus));
+                    (double) waited.toSeconds() / TIMEOUT.toSeconds(),
+                    LocalizableMessage.verbatim("boot_id " + lastStatus));
             context.sleep(POLL_INTERVAL);
             try {
                 if (!ports.shell(node).bootId().equals(previousBootId)) {

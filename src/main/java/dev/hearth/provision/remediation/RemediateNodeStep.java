@@ -4,7 +4,7 @@ package dev.hearth.provision.remediation;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -77,7 +77,8 @@ final class RemediateNodeStep implements Step {
     }
 
     /**
-     * Returns the expected changes. An exported script leaves them to Hearth, because they depend on the node's state.
+     * Returns the expected changes. They are not included in an exported script, because they depend on the node's
+     * state.
      */
     @Override
     public List<PlannedChange> plannedChanges() {
@@ -102,7 +103,7 @@ final class RemediateNodeStep implements Step {
                         StepOutputs.of(
                                 OutputKeys.remediated(StepIds.remediate(node, remediation)), notNeeded.evidence()),
                         notNeeded.evidence());
-            // The reboot did not help, so another would not either.
+            // The memory cgroup is still disabled after the reboot, so another reboot would not help either.
             case RemediationStatus.Needed needed
             when context.wasApplied() && remediation == Remediation.CGROUP ->
                 new ProbeResult.Impossible(Problem.blocking(
@@ -123,7 +124,7 @@ final class RemediateNodeStep implements Step {
         if (diagnose() instanceof RemediationStatus.Needed needed) {
             NodeClient shell = ports.shell(node);
             for (RemediationStatus.Action action : needed.actions()) {
-                context.log(Message.verbatim(node.name() + ": " + action.description()));
+                context.log(LocalizableMessage.verbatim(node.name() + ": " + action.description()));
                 switch (action.command().name()) {
                     case "reboot" -> new NodeReboot(node, ports).run(action.command(), context);
                     case "set-ntp" -> new ClockSynchronizer(node, ports).run(action.command(), context);

@@ -3,7 +3,7 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
@@ -60,8 +60,9 @@ final class AwaitVipFailoverStep implements Step {
                 .isPresent();
         return reachable
                 ? ProbeResult.satisfied(
-                        Message.list(MessageKey.VIP_REACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)))
-                : ProbeResult.needed(Message.list(MessageKey.UNREACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)));
+                        LocalizableMessage.list(MessageKey.VIP_REACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)))
+                : ProbeResult.needed(
+                        LocalizableMessage.list(MessageKey.UNREACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)));
     }
 
     @Override

@@ -30,10 +30,10 @@ import java.util.stream.Collectors;
  */
 final class CheckLocalVolumesStep implements Step {
     private final ClusterSpec remaining;
-    private final NodeRemoval removal;
+    private final NodeRemovalRequest removal;
     private final StepPorts ports;
 
-    CheckLocalVolumesStep(ClusterSpec remaining, NodeRemoval removal, StepPorts ports) {
+    CheckLocalVolumesStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports) {
         this.remaining = remaining;
         this.removal = removal;
         this.ports = ports;

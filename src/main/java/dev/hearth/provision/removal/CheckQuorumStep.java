@@ -2,7 +2,7 @@
 package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -28,10 +28,10 @@ import java.util.Map;
  */
 final class CheckQuorumStep implements Step {
     private final ClusterSpec remaining;
-    private final NodeRemoval removal;
+    private final NodeRemovalRequest removal;
     private final StepPorts ports;
 
-    CheckQuorumStep(ClusterSpec remaining, NodeRemoval removal, StepPorts ports) {
+    CheckQuorumStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports) {
         this.remaining = remaining;
         this.removal = removal;
         this.ports = ports;
@@ -49,7 +49,7 @@ final class CheckQuorumStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         ClusterMembers members = ClusterMembers.of(remaining, removal.node(), ports, context);
-        Message voterSummary = MessageKey.ETCD_MEMBERS_HEALTHY.of(
+        LocalizableMessage voterSummary = MessageKey.ETCD_MEMBERS_HEALTHY.of(
                 members.remainingHealthyVoters(), members.quorumAfterRemoval().servers());
         if (members.findTarget().isEmpty() || members.currentQuorum().equals(members.quorumAfterRemoval())) {
             return satisfied(members, voterSummary);
@@ -84,10 +84,10 @@ final class CheckQuorumStep implements Step {
                             "after",
                             String.valueOf(toleranceAfter))));
         }
-        return satisfied(members, Message.list(voterSummary, MessageKey.FAULT_TOLERANCE.of(toleranceAfter)));
+        return satisfied(members, LocalizableMessage.list(voterSummary, MessageKey.FAULT_TOLERANCE.of(toleranceAfter)));
     }
 
-    private static ProbeResult satisfied(ClusterMembers members, Message evidence) {
+    private static ProbeResult satisfied(ClusterMembers members, LocalizableMessage evidence) {
         return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.MEMBERS_BEFORE, members), evidence);
     }
 

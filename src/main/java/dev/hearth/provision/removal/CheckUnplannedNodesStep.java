@@ -4,7 +4,7 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether the cluster has nodes that are not in this plan, such as ones added from another computer. They would
- * keep k3s and its data without a cluster. An unreachable cluster, such as a half-uninstalled one, does not block the
- * run.
+ * Before an uninstall, checks whether the cluster has nodes that are not in this plan, such as ones added from another
+ * computer. Those nodes would be left with k3s and its data but without a cluster. An unreachable cluster, such as a
+ * half-uninstalled one, does not block the run.
  */
 final class CheckUnplannedNodesStep implements Step {
     private final ClusterSpec spec;
@@ -51,7 +51,7 @@ final class CheckUnplannedNodesStep implements Step {
         try {
             found = UnplannedNodes.listClusterNodes(spec, ports, context);
         } catch (ProblemException e) {
-            context.log(Message.verbatim(String.valueOf(e.getMessage())));
+            context.log(LocalizableMessage.verbatim(String.valueOf(e.getMessage())));
         }
         return found.map(nodes -> UnplannedNodes.findProblem(nodes, spec.nodes())
                         .<ProbeResult>map(ProbeResult.Impossible::new)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -36,7 +36,7 @@ final class ClearLocalStateStep implements Step {
         return remaining.isEmpty()
                 ? ProbeResult.satisfied(MessageKey.NO_LOCAL_FILES.of())
                 : new ProbeResult.Needed(
-                        Message.verbatim(String.join(", ", remaining)),
+                        LocalizableMessage.verbatim(String.join(", ", remaining)),
                         remaining.stream()
                                 .map(each -> new PlannedChange(PlannedChange.Verb.REMOVE, each, "desktop"))
                                 .toList());

@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -75,7 +75,7 @@ final class DeleteNodeStep implements Step {
         Optional<KubernetesNode> existing = members.findTarget();
         if (existing.isPresent()) {
             return new ProbeResult.Needed(
-                    Message.verbatim(NodeObjects.node(departing) + " Ready="
+                    LocalizableMessage.verbatim(NodeObjects.node(departing) + " Ready="
                             + existing.get().conditions().getOrDefault("Ready", "-") + " EtcdIsVoter="
                             + existing.get().conditions().getOrDefault("EtcdIsVoter", "-")),
                     plannedChanges());
@@ -83,13 +83,13 @@ final class DeleteNodeStep implements Step {
         if (ApiFailover.call(remaining, ports, context, api -> api.objects().get(NodeObjects.password(departing)))
                 .isPresent()) {
             return ProbeResult.needed(
-                    Message.verbatim(NodeObjects.password(departing).toString()),
+                    LocalizableMessage.verbatim(NodeObjects.password(departing).toString()),
                     new PlannedChange(
                             PlannedChange.Verb.REMOVE,
                             NodeObjects.password(departing).toString(),
                             "cluster"));
         }
-        return ProbeResult.satisfied(Message.list(
+        return ProbeResult.satisfied(LocalizableMessage.list(
                 MessageKey.NOT_FOUND.of(NodeObjects.node(departing)),
                 MessageKey.ETCD_MEMBERS_HEALTHY.of(
                         members.remainingHealthyVoters(),

@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -53,7 +53,7 @@ final class DrainNodeStep implements Step {
                 RemovalStepIds.COMPONENT,
                 departing,
                 new RetryPolicy(
-                        Message.verbatim("Pod spec.nodeName=" + departing.name()),
+                        LocalizableMessage.verbatim("Pod spec.nodeName=" + departing.name()),
                         Duration.ofSeconds(2),
                         Duration.ofSeconds(30),
                         Duration.ofMinutes(10),
@@ -82,7 +82,7 @@ final class DrainNodeStep implements Step {
                 .filter(LiveObject.Condition::isTrue)
                 .isPresent();
         if (cordoned && (pods.pods().isEmpty() || !alive)) {
-            return ProbeResult.satisfied(Message.list(
+            return ProbeResult.satisfied(LocalizableMessage.list(
                     MessageKey.NODE_CORDONED.of(
                             NodeObjects.node(departing), pods.pods().size()),
                     alive ? "" : "NotReady"));
@@ -131,7 +131,7 @@ final class DrainNodeStep implements Step {
             }
             context.reportProgress(
                     (double) attempt / MAX_ATTEMPTS,
-                    Message.verbatim(
+                    LocalizableMessage.verbatim(
                             blocked.problem().args() + " " + blocked.problem().detail()));
             context.sleep(RETRY_INTERVAL);
         }

@@ -4,7 +4,7 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -29,9 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gathers facts from the departing node. A dead node can be removed too; it yields no facts, and nothing is run on it.
- * A node that Kubernetes reports as Ready must be reachable, because its k3s would rejoin as soon as its Node is
- * deleted.
+ * Gathers facts from the node that is being removed. A dead node can be removed too; it yields no facts, and nothing is
+ * run on it. A node that Kubernetes reports as Ready must be reachable over SSH, because k3s has to be stopped on it or
+ * it would rejoin as soon as its Node is deleted.
  */
 final class InspectDepartingNodeStep implements Step {
     private static final Set<ProblemCode> UNREACHABLE_CODES = Set.of(
@@ -75,7 +75,7 @@ final class InspectDepartingNodeStep implements Step {
                             StepOutputs.of(OutputKeys.facts(departing.name()), facts),
                             ports.shell(departing)
                                     .k3sVersion()
-                                    .map(version -> Message.verbatim("k3s " + version))
+                                    .map(version -> LocalizableMessage.verbatim("k3s " + version))
                                     .orElse(MessageKey.NOT_FOUND.of("k3s")));
         } catch (ProblemException e) {
             if (!UNREACHABLE_CODES.contains(e.problem().code())) {
@@ -86,10 +86,11 @@ final class InspectDepartingNodeStep implements Step {
     }
 
     private ProbeResult probeUnreachable(ClusterMembers members, Problem failure) {
-        Message ready = members.findTarget()
-                .map(node -> Message.verbatim("Ready=" + node.conditions().getOrDefault("Ready", "-")))
+        LocalizableMessage ready = members.findTarget()
+                .map(node ->
+                        LocalizableMessage.verbatim("Ready=" + node.conditions().getOrDefault("Ready", "-")))
                 .orElse(MessageKey.NOT_FOUND.of("Node " + departing.name()));
-        Message evidence = Message.list(failure.code().id(), ready);
+        LocalizableMessage evidence = LocalizableMessage.list(failure.code().id(), ready);
         if (members.findTarget().filter(KubernetesNode::isReady).isEmpty()) {
             return ProbeResult.satisfied(evidence);
         }

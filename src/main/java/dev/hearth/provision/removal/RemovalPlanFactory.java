@@ -20,10 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Creates the plans that remove nodes. They run on the same engine, so an interrupted removal resumes when it is run
- * again.
- */
+/** Creates the plans that remove nodes. Like a bootstrap, an interrupted removal resumes when it is run again. */
 public final class RemovalPlanFactory {
     private RemovalPlanFactory() {}
 
@@ -32,7 +29,7 @@ public final class RemovalPlanFactory {
      *
      * @param spec the cluster, including the departing node and at least one other server
      */
-    public static Plan removeNodePlan(ClusterSpec spec, NodeRemoval removal, StepPorts ports) {
+    public static Plan removeNodePlan(ClusterSpec spec, NodeRemovalRequest removal, StepPorts ports) {
         NodeSpec departing = removal.node();
         ClusterSpec remaining = spec.withoutNode(departing);
         List<Step> steps = new ArrayList<>();

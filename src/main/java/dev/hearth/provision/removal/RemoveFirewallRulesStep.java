@@ -3,7 +3,7 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -72,9 +72,9 @@ final class RemoveFirewallRulesStep implements Step {
                 .map(nodeRules -> nodeRules.node().name())
                 .collect(Collectors.joining(", "));
         return changes.isEmpty()
-                ? ProbeResult.satisfied(Message.list(
+                ? ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.NO_FIREWALL_RULES.of(departing.address()),
-                        unreachable.isEmpty() ? Message.EMPTY : MessageKey.NOT_CHECKED.of(unreachable)))
+                        unreachable.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.NOT_CHECKED.of(unreachable)))
                 : new ProbeResult.Needed(MessageKey.FIREWALL_RULES.of(changes.size(), departing.address()), changes);
     }
 
@@ -82,7 +82,7 @@ final class RemoveFirewallRulesStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (NodeRules nodeRules : collectRules()) {
             for (RemediationStatus.Action action : nodeRules.actions()) {
-                context.log(Message.verbatim(nodeRules.node().name() + ": " + action.description()));
+                context.log(LocalizableMessage.verbatim(nodeRules.node().name() + ": " + action.description()));
                 ports.shell(nodeRules.node()).runChecked(action.command());
             }
         }

@@ -4,7 +4,7 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -64,10 +64,11 @@ final class StopDepartingNodeStep implements Step {
         SystemdUnitState state = ports.shell(departing).unitState(unitName());
         boolean stopNow = canStopNow(context);
         if (!state.enabled() && (!stopNow || !state.isStarted())) {
-            return ProbeResult.satisfied(Message.list(
-                    Message.words(unitName(), state), stopNow ? Message.EMPTY : MessageKey.NEEDED_FOR_QUORUM.of()));
+            return ProbeResult.satisfied(LocalizableMessage.list(
+                    LocalizableMessage.words(unitName(), state),
+                    stopNow ? LocalizableMessage.EMPTY : MessageKey.NEEDED_FOR_QUORUM.of()));
         }
-        return new ProbeResult.Needed(Message.verbatim(unitName() + " " + state), plannedChanges());
+        return new ProbeResult.Needed(LocalizableMessage.verbatim(unitName() + " " + state), plannedChanges());
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
@@ -73,7 +73,7 @@ final class UninstallK3sStep implements Step {
         String summary = String.join(", ", leftovers);
         return context.wasApplied()
                 ? new ProbeResult.Stalled(
-                        Message.verbatim(summary),
+                        LocalizableMessage.verbatim(summary),
                         Problem.blocking(ProblemCode.NODE_LEFTOVERS, Map.of("node", node.name(), "found", summary)))
                 : new ProbeResult.Needed(
                         MessageKey.K3S_LEFTOVER_COUNT.of(leftovers.size()),

@@ -21,9 +21,9 @@ import java.util.List;
  */
 final class UpdatePlanFileStep implements Step {
     private final NodeSpec departing;
-    private final NodeInventory inventory;
+    private final PlanFileNodeList inventory;
 
-    UpdatePlanFileStep(NodeSpec departing, NodeInventory inventory) {
+    UpdatePlanFileStep(NodeSpec departing, PlanFileNodeList inventory) {
         this.departing = departing;
         this.inventory = inventory;
     }

@@ -6,9 +6,9 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -46,16 +46,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ensures that the cluster has a sealing key before the controller starts and generates its own.
+ * Ensures that the cluster has a sealing key before the Sealed Secrets controller starts and generates its own.
  *
- * <p>A key is generated only if there has never been one, or on request. Keys from the kit to restore, or from this
- * cluster's own kit, take precedence, because a new key cannot decrypt existing SealedSecrets. A running controller is
- * restarted to load added keys.
+ * <p>A key is generated only if there has never been one, or on request. Keys from a recovery kit take precedence,
+ * because a new key cannot decrypt existing SealedSecrets. That kit is either the one that the plan names for restoring
+ * or the cluster's own. A running controller is restarted to load added keys.
  */
 final class InstallSealingKeyStep implements Step, ScriptExportable {
     private final StepInfo info;
     private final ClusterSpec spec;
-    private final RecoverySpec recovery;
+    private final RecoveryKitSpec recovery;
     private final StepPorts ports;
     private final RecoveryStorage storage;
     private final InstantSource clock;
@@ -63,7 +63,7 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
     InstallSealingKeyStep(
             StepInfo info,
             ClusterSpec spec,
-            RecoverySpec recovery,
+            RecoveryKitSpec recovery,
             StepPorts ports,
             RecoveryStorage storage,
             InstantSource clock) {
@@ -98,12 +98,12 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
                         Problem.blocking(ProblemCode.SEALING_KEY_LOST, Map.of("path", recovery.file())));
             }
             return ProbeResult.needed(
-                    Message.list(
+                    LocalizableMessage.list(
                             MessageKey.NO_SEALING_KEYS.of(),
                             kit.isPresent()
                                     ? MessageKey.KEYS_IN_KIT.of(
                                             kit.get().sealingKeys().size())
-                                    : Message.EMPTY),
+                                    : LocalizableMessage.EMPTY),
                     change());
         }
         int missingCount = findMissingKeys(context, clusterKeys).size();
@@ -111,7 +111,8 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
             return ProbeResult.needed(MessageKey.KIT_KEYS_MISSING.of(missingCount), change());
         }
         if (isNewKeyPending(clusterKeys)) {
-            // A key that cannot be written to a kit would be lost with the cluster.
+            // Require the recovery kit's passphrase before generating a key, because a key that cannot be backed up
+            // would be lost with the cluster.
             OpenedRecoveryKit.requirePassphrase(
                     Path.of(recovery.file()), SecretRef.recoveryPassphrase(), storage.secrets());
             openOwnKit(context);
@@ -205,8 +206,9 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns whether a key was added after the pod started. The controller reads keys at startup. Afterwards it knows
-     * only the keys that it generates itself, which have generated names.
+     * Returns whether a key was added after the controller pod started. The controller reads keys only at startup. Of
+     * the keys added later, it knows only those that it generated itself, which can be recognized by their generated
+     * names.
      */
     private static boolean startedBeforeKey(LiveObject pod, List<LiveObject> secrets) {
         return secrets.stream()
@@ -261,8 +263,8 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns the missing keys from the kit to restore. After the restore, that kit may be gone and its passphrase
-     * forgotten.
+     * Returns the missing keys from the kit that the plan names for restoring. Once the restore is done, that kit may
+     * be gone and its passphrase forgotten.
      */
     private Map<ObjectRef, SealingKey> missingFromRestoreKit(List<SealingKey> clusterKeys)
             throws ProblemException, InterruptedException {
@@ -277,15 +279,15 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
     }
 
     /**
-     * Returns the missing keys from the cluster's own kit, which is ahead of a cluster restored from an older snapshot.
-     * A cluster that has keys does not require the passphrase for this. Problems with the kit are reported by the step
-     * that writes it.
+     * Returns the keys that the cluster's own recovery kit has but the cluster lacks. This happens when the cluster was
+     * restored from an etcd snapshot that is older than those keys. If the cluster already has keys, a missing
+     * passphrase is not an error here. Problems with the kit are reported by the step that writes it.
      */
     private Map<ObjectRef, SealingKey> missingFromOwnKit(StepContext context, List<SealingKey> clusterKeys)
             throws InterruptedException {
         Path file = Path.of(recovery.file());
         try {
-            // Cache the result, because opening a kit deliberately takes a second.
+            // Cache the result, because the kit's key derivation (scrypt) is deliberately slow and takes a second.
             Optional<String> cacheKey = storage.kits()
                     .checksum(file)
                     .map(checksum -> Sha256.hexOfParts(Stream.concat(

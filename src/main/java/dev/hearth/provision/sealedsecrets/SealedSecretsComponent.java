@@ -6,7 +6,7 @@ import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -16,12 +16,12 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.recovery.RecoverySteps;
 import dev.hearth.provision.step.PlatformStepIds;
@@ -57,7 +57,7 @@ public final class SealedSecretsComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.after(PlatformStepIds.RECOVERY_KIT);
+        return InstallOrderEdges.after(PlatformStepIds.RECOVERY_KIT);
     }
 
     @Override
@@ -99,7 +99,9 @@ public final class SealedSecretsComponent implements Component {
             }
         }
         return HealthFindings.of(
-                secrets.isEmpty() ? Message.EMPTY : MessageKey.SEALED_SECRETS_SYNCED.of(synced, secrets.size()),
+                secrets.isEmpty()
+                        ? LocalizableMessage.EMPTY
+                        : MessageKey.SEALED_SECRETS_SYNCED.of(synced, secrets.size()),
                 problems);
     }
 }

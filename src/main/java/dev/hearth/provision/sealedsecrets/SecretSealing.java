@@ -4,7 +4,7 @@ package dev.hearth.provision.sealedsecrets;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
@@ -32,15 +32,15 @@ public final class SecretSealing {
     }
 
     /**
-     * Returns the controller's status while it has not finished, or empty once the Secret exists with the desired
-     * value.
+     * Returns the controller's status for the SealedSecret until it is decrypted, or empty once the Secret exists with
+     * the desired value.
      */
-    public static Optional<Message> findUnmetCondition(SealedSecretSpec desired, KubernetesApi api)
+    public static Optional<LocalizableMessage> findUnmetCondition(SealedSecretSpec desired, KubernetesApi api)
             throws ProblemException, InterruptedException {
         Optional<LiveObject.Condition> synced =
                 api.objects().get(desired.ref()).flatMap(found -> found.condition("Synced"));
         if (synced.filter(LiveObject.Condition::isTrue).isEmpty()) {
-            return Optional.of(Message.words(
+            return Optional.of(LocalizableMessage.words(
                     desired.ref(), synced.map(LiveObject.Condition::toString).orElse("Synced=Unknown")));
         }
         Optional<LiveObject> secret = api.objects().get(desired.secretRef());

@@ -17,13 +17,13 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.RestoreMarker;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.k3s.config.SnapshotRestoreConfigs;
 import dev.hearth.provision.step.StepInfos;
 import java.util.List;
 
 /**
- * Moves the etcd data aside on a server that will join the restored one. With that data, it would still be a member of
- * the old cluster.
+ * Moves the etcd data aside on a server that will join the restored server. If it kept that data, it would still be a
+ * member of the old cluster.
  */
 final class ArchiveEtcdDataStep implements Step {
     private final ClusterSpec spec;
@@ -67,7 +67,7 @@ final class ArchiveEtcdDataStep implements Step {
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         NodeClient shell = ports.shell(node);
-        RestoreConfigs.writeJoining(spec, node, shell, context);
+        SnapshotRestoreConfigs.writeJoining(spec, node, shell, context);
         shell.runChecked(EtcdSnapshotCommands.clearEtcdData(
                 context.require(SnapshotStepIds.MARKER).cleared().text()));
     }

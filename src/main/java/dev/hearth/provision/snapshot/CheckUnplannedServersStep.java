@@ -84,7 +84,8 @@ final class CheckUnplannedServersStep implements Step {
     }
 
     /**
-     * Waits for an election. One failed request may coincide with the loss of a leader, so the second probe decides.
+     * Waits for an etcd leader election. The first probe may have failed only because etcd had just lost its leader, so
+     * the probe after this wait decides.
      */
     @Override
     public void apply(StepContext context) throws InterruptedException {

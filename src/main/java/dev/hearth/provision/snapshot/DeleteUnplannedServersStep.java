@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -66,7 +66,7 @@ final class DeleteUnplannedServersStep implements Step {
         return names.isEmpty()
                 ? ProbeResult.satisfied(MessageKey.NOTHING_TO_REMOVE.of())
                 : new ProbeResult.Needed(
-                        Message.verbatim(String.join(", ", names)),
+                        LocalizableMessage.verbatim(String.join(", ", names)),
                         names.stream()
                                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
                                 .map(object ->
@@ -87,7 +87,10 @@ final class DeleteUnplannedServersStep implements Step {
         }
     }
 
-    /** Returns the password first, because this step finds both objects only while the Node exists. */
+    /**
+     * Returns the node password Secret and the Node, in deletion order. The Secret comes first, because this step finds
+     * both objects only while the Node exists.
+     */
     private static Stream<ObjectRef> objectsToDelete(String name) {
         return Stream.of(NodeObjects.password(name), NodeObjects.node(name));
     }

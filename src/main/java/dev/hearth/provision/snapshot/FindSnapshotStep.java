@@ -19,10 +19,10 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.node.RestoreMarker;
-import dev.hearth.provision.cluster.FinishedRestore;
 import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.cluster.StaleRestoreMarkers;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.ClusterMembers;
-import dev.hearth.provision.context.ExistingCluster;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.AdoptedClusterRules;
@@ -75,9 +75,9 @@ final class FindSnapshotStep implements Step {
             return new ProbeResult.Impossible(
                     Problem.blocking(ProblemCode.SNAPSHOT_SERVERS_AWAY, Map.of("nodes", unreachable)));
         }
-        List<NodeSpec> staleMarkers = FinishedRestore.serversWithStaleMarker(spec, context);
+        List<NodeSpec> staleMarkers = StaleRestoreMarkers.serversWithStaleMarker(spec, context);
         if (!staleMarkers.isEmpty() && !context.wasApplied()) {
-            return FinishedRestore.staleMarkerDrift(staleMarkers);
+            return StaleRestoreMarkers.staleMarkerDrift(staleMarkers);
         }
         Optional<NodeSpec> source = Optional.empty();
         Optional<RestoreMarker> marker = Optional.empty();
@@ -130,22 +130,24 @@ final class FindSnapshotStep implements Step {
                                             ", ", available.subList(0, Math.min(MAX_LISTED, available.size()))))));
         }
         NodeSpec server = source.get();
-        // k3s may still be resetting and will then write the marker that it was given.
+        // Reuse an existing restore marker, because a k3s reset from an interrupted run may still be running and will
+        // write the marker that it was given.
         RestoreMarker effectiveMarker = marker.orElseGet(() -> RestoreMarker.start(name, context.now()));
         Optional<StepOutputs> tokens = K3sTokens.readAll(ports.shell(server));
         return tokens.<ProbeResult>map(outputs -> new ProbeResult.Satisfied(
                         outputs.with(SnapshotStepIds.SOURCE, server)
                                 .with(SnapshotStepIds.MARKER, effectiveMarker)
-                                .with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(server, true))
+                                .with(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(server, true))
                                 .with(OutputKeys.MEMBERS_BEFORE, ClusterMembers.absent(withoutK3s)),
                         MessageKey.SNAPSHOT_FOUND.of(name, server.name())))
                 .orElseGet(() -> ProbeResult.needed(MessageKey.NOT_FOUND_ON.of(K3sPaths.TOKEN, server.name())));
     }
 
     /**
-     * Returns whether another restore has stopped servers that this one had started. Each alone lacks the quorum of
-     * those that had joined, so the restore starts over. A server is enabled before it starts. One that was reset but
-     * not yet started looks the same and is reset again.
+     * Returns whether another restore has since stopped servers that this restore had already started. None of those
+     * servers can reach quorum alone, so this restore has to start over. Such a server is recognized by its disabled
+     * k3s unit, because a restore enables the unit before starting it. A server that was reset but not yet started
+     * looks the same and is reset again.
      */
     private boolean wasStoppedByAnotherRestore(RestoreMarker marker, StepContext context)
             throws ProblemException, InterruptedException {
@@ -173,6 +175,6 @@ final class FindSnapshotStep implements Step {
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        FinishedRestore.removeMarkers(FinishedRestore.serversWithStaleMarker(spec, context), ports);
+        StaleRestoreMarkers.removeMarkers(StaleRestoreMarkers.serversWithStaleMarker(spec, context), ports);
     }
 }

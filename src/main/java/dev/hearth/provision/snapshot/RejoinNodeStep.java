@@ -4,7 +4,7 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -20,15 +20,16 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.K3sRestart;
-import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.k3s.config.SnapshotRestoreConfigs;
 import dev.hearth.provision.step.StepIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts k3s on a server without data and waits until it is a full member of the restored cluster; the restored server
- * already is one. Agents kept running, but the snapshot may predate their joining.
+ * Starts k3s on a server without etcd data and waits until it is a full member of the restored cluster. The server on
+ * which the snapshot was restored is already a member. The step also covers agents: they kept running, but the snapshot
+ * may be from before they joined.
  */
 final class RejoinNodeStep implements Step {
     private final ClusterSpec spec;
@@ -75,13 +76,13 @@ final class RejoinNodeStep implements Step {
         if (FindSnapshotStep.hasNeverRunK3s(node, context)) {
             return ProbeResult.satisfied(MessageKey.JOINS_BY_REPAIR.of());
         }
-        Optional<Message> missing = hasOutdatedConfig(context)
+        Optional<LocalizableMessage> missing = hasOutdatedConfig(context)
                 ? Optional.of(MessageKey.OLD_ADDRESSES.of(K3sPaths.CONFIG))
                 : service.findUnmetCondition(context);
         return missing.<ProbeResult>map(reason -> ProbeResult.needed(
                         reason,
                         new PlannedChange(PlannedChange.Verb.JOIN, service.unitName() + ".service", node.name())))
-                .orElseGet(() -> ProbeResult.satisfied(Message.verbatim(
+                .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.verbatim(
                         node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True")));
     }
 
@@ -91,7 +92,7 @@ final class RejoinNodeStep implements Step {
             ports.shell(node).runChecked(EtcdSnapshotCommands.enableAndStart(service.unitName()));
         } else if (hasOutdatedConfig(context)) {
             NodeClient shell = ports.shell(node);
-            RestoreConfigs.configure(spec, node, shell, context);
+            SnapshotRestoreConfigs.configure(spec, node, shell, context);
             shell.restartUnit(service.unitName());
         } else {
             service.start(context);
@@ -99,10 +100,12 @@ final class RejoinNodeStep implements Step {
     }
 
     /**
-     * Returns whether an agent's config is outdated, in which case it keeps connecting to the old address. A server got
-     * its config when its data was moved aside.
+     * Returns whether an agent's config.yaml is outdated, in which case the agent keeps connecting to the old API
+     * server address. Servers need no such check, because their config.yaml was rewritten when their etcd data was
+     * moved aside.
      */
     private boolean hasOutdatedConfig(StepContext context) throws ProblemException, InterruptedException {
-        return node.role() == NodeRole.AGENT && !RestoreConfigs.isConfigured(spec, node, ports.shell(node), context);
+        return node.role() == NodeRole.AGENT
+                && !SnapshotRestoreConfigs.isConfigured(spec, node, ports.shell(node), context);
     }
 }

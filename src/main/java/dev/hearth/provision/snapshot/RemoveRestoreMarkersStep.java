@@ -13,7 +13,7 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.node.K3sPaths;
-import dev.hearth.provision.cluster.FinishedRestore;
+import dev.hearth.provision.cluster.StaleRestoreMarkers;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
@@ -21,8 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes the restore markers as the last step. While the source server has one, the restore can be resumed. Its marker
- * is therefore removed first, which completes the restore; see {@link FinishedRestore}.
+ * Removes the restore's marker files from all servers as the last step. The restore can be resumed as long as the
+ * server with the snapshot has its marker. That marker is therefore removed first, which completes the restore; see
+ * {@link StaleRestoreMarkers}.
  */
 final class RemoveRestoreMarkersStep implements Step {
     private final ClusterSpec spec;
@@ -57,7 +58,7 @@ final class RemoveRestoreMarkersStep implements Step {
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        FinishedRestore.removeMarkers(List.of(context.require(SnapshotStepIds.SOURCE)), ports);
-        FinishedRestore.removeMarkers(spec.servers(), ports);
+        StaleRestoreMarkers.removeMarkers(List.of(context.require(SnapshotStepIds.SOURCE)), ports);
+        StaleRestoreMarkers.removeMarkers(spec.servers(), ports);
     }
 }

@@ -4,7 +4,7 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -21,7 +21,7 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.RestoreMarker;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.k3s.config.SnapshotRestoreConfigs;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ResetClusterStep implements Step {
                 SnapshotStepIds.RESET,
                 SnapshotStepIds.COMPONENT,
                 new RetryPolicy(
-                        Message.verbatim("k3s server --cluster-reset"),
+                        LocalizableMessage.verbatim("k3s server --cluster-reset"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(30),
                         Duration.ofMinutes(2),
@@ -82,7 +82,7 @@ final class ResetClusterStep implements Step {
         shell.writeFile(
                 CONFIG,
                 "0600",
-                RestoreConfigs.resetConfig(spec, source, context).render());
+                SnapshotRestoreConfigs.resetConfig(spec, source, context).render());
         String file = snapshot.equals(EtcdSnapshot.currentStateName(source.name()))
                 ? ""
                 : K3sPaths.SNAPSHOTS + "/" + snapshot;

@@ -31,9 +31,9 @@ public final class SnapshotPlanFactory {
     private SnapshotPlanFactory() {}
 
     /**
-     * Lists the snapshots on all servers. An unreachable server does not hide those of the others. A server's current
-     * data is also offered if the cluster is unreachable, when it is the newest state available, and while a restore
-     * from it is unfinished.
+     * Lists the snapshots on all servers. An unreachable server does not hide those of the others. A server's live etcd
+     * database is also offered as a restore source in two cases: if the cluster is unreachable, because that database
+     * is then the newest state available, and while a restore from that database is unfinished.
      */
     public static EtcdSnapshotListing list(ClusterSpec spec, StepPorts ports) throws InterruptedException {
         List<EtcdSnapshot> found = new ArrayList<>();

@@ -19,7 +19,7 @@ final class SnapshotStepIds {
     static final String COMPONENT = "snapshots";
     /** The server on which the cluster is restored. */
     static final OutputKey<NodeSpec> SOURCE = new OutputKey<>("cluster/source", NodeSpec.class);
-    /** Distinguishes this restore's markers from those of others. */
+    /** The marker of this restore, which distinguishes its marker files on the servers from those of other restores. */
     static final OutputKey<RestoreMarker> MARKER = new OutputKey<>("cluster/restore-mark", RestoreMarker.class);
 
     private SnapshotStepIds() {}

@@ -3,7 +3,7 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -21,7 +21,7 @@ import dev.hearth.node.NodeClient;
 import dev.hearth.node.SystemdUnitState;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.k3s.config.SnapshotRestoreConfigs;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,7 @@ final class StartRestoredServerStep implements Step {
         Optional<Secret> kubeconfig = shell.readKubeconfig();
         if (!state.isRunning() || !state.enabled() || kubeconfig.isEmpty()) {
             return ProbeResult.needed(
-                    Message.verbatim("k3s " + state),
+                    LocalizableMessage.verbatim("k3s " + state),
                     new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()));
         }
         String version =
@@ -73,9 +73,10 @@ final class StartRestoredServerStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec source = context.require(SnapshotStepIds.SOURCE);
         NodeClient shell = ports.shell(source);
-        // The server was reset with the planned IP address, and etcd knows it by no other.
-        if (!RestoreConfigs.isConfigured(spec, source, shell, context)) {
-            RestoreConfigs.configure(spec, source, shell, context);
+        // Update config.yaml if necessary. The reset used the planned IP address, so etcd knows the server only by that
+        // address.
+        if (!SnapshotRestoreConfigs.isConfigured(spec, source, shell, context)) {
+            SnapshotRestoreConfigs.configure(spec, source, shell, context);
         }
         shell.runChecked(EtcdSnapshotCommands.enableAndStart(K3sPaths.SERVER_UNIT));
     }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -22,7 +22,7 @@ import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
 
-/** Stops k3s on a server until it is started again with the right data. Pods keep running. */
+/** Stops k3s on a server for the duration of a snapshot restore. Pods keep running. */
 final class StopServerStep implements Step {
     private final NodeSpec node;
     private final StepPorts ports;
@@ -55,10 +55,10 @@ final class StopServerStep implements Step {
         SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
         return state.isStarted() || state.enabled()
                 ? new ProbeResult.Needed(
-                        Message.verbatim("k3s " + state),
+                        LocalizableMessage.verbatim("k3s " + state),
                         List.of(new PlannedChange(
                                 PlannedChange.Verb.CHANGE, MessageKey.UNIT_STOPPED.of("k3s.service"), node.name())))
-                : ProbeResult.satisfied(Message.verbatim("k3s " + state));
+                : ProbeResult.satisfied(LocalizableMessage.verbatim("k3s " + state));
     }
 
     @Override

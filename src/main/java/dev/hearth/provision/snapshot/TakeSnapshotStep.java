@@ -3,7 +3,7 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -74,7 +74,7 @@ public final class TakeSnapshotStep implements Step {
                 .runChecked(EtcdSnapshotCommands.save(name))
                 .stdout()
                 .lines()
-                .map(Message::verbatim)
+                .map(LocalizableMessage::verbatim)
                 .forEach(context::log);
     }
 }

@@ -18,7 +18,7 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.EtcdTiming;
-import dev.hearth.provision.kubevip.LiveKubeVip;
+import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
@@ -27,11 +27,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the restored server announce the VIP through which the others join, because the restored kube-vip has the
- * snapshot's VIP.
+ * Makes the restored server announce the planned VIP, through which the other servers rejoin. This is needed because
+ * the restored kube-vip DaemonSet has the VIP from the time of the snapshot.
  *
- * <p>The kube-vip version is kept, so that no image must be pulled. The server's pod is deleted explicitly, because the
- * DaemonSet replaces one pod at a time and the other pods are on servers that are not running yet.
+ * <p>The kube-vip version is kept, so that no image has to be pulled. The server's pod is deleted explicitly, because
+ * the DaemonSet replaces one pod at a time and the other pods are on servers that are not running yet.
  */
 final class UpdateRestoredVipStep implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -48,7 +48,8 @@ final class UpdateRestoredVipStep implements Step {
         return StepInfos.onCluster(
                 SnapshotStepIds.RESTORED_VIP,
                 SnapshotStepIds.COMPONENT,
-                RetryPolicy.pollUntil(Duration.ofMinutes(3), Duration.ofSeconds(5), LiveKubeVip.DAEMON_SET.toString()),
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(3), Duration.ofSeconds(5), KubeVipSettingsReader.DAEMON_SET.toString()),
                 List.of(Edge.hard(SnapshotStepIds.RESTORED, "api")));
     }
 
@@ -69,7 +70,7 @@ final class UpdateRestoredVipStep implements Step {
 
     private ProbeResult probeKubeVip(StepContext context) throws ProblemException, InterruptedException {
         return ApiFailover.call(spec, ports, context, api -> {
-            Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
+            Optional<LiveObject> kubeVip = api.objects().get(KubeVipSettingsReader.DAEMON_SET);
             List<LiveObject> stale = stalePods(api, context);
             if (stale.isEmpty()
                     && kubeVip.filter(found -> hasOtherVip(found, "spec", "template", "spec", "containers"))
@@ -82,14 +83,15 @@ final class UpdateRestoredVipStep implements Step {
             }
             return ProbeResult.needed(
                     MessageKey.VIP_DIFFERS.of(spec.addresses().vip()),
-                    ObjectChanges.update(LiveKubeVip.DAEMON_SET, "cluster"));
+                    ObjectChanges.update(KubeVipSettingsReader.DAEMON_SET, "cluster"));
         });
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         ApiFailover.call(spec, ports, context, api -> {
-            LiveObject daemonSet = api.objects().get(LiveKubeVip.DAEMON_SET).orElseThrow();
+            LiveObject daemonSet =
+                    api.objects().get(KubeVipSettingsReader.DAEMON_SET).orElseThrow();
             for (KubernetesManifest manifest : plannedManifests(daemonSet, context)) {
                 api.apply(manifest);
             }
@@ -109,7 +111,7 @@ final class UpdateRestoredVipStep implements Step {
                 container.text("image").orElseThrow());
         return KubeVipManifests.manifests(
                 spec.addresses().vip(),
-                LiveKubeVip.findEnv(container, "vip_interface").orElse(null),
+                KubeVipSettingsReader.findEnv(container, "vip_interface").orElse(null),
                 release,
                 EtcdTiming.of(spec, context).kubeVip());
     }
@@ -130,7 +132,7 @@ final class UpdateRestoredVipStep implements Step {
 
     private boolean hasOtherVip(LiveObject object, String... containers) {
         return object.items(containers).stream()
-                .flatMap(container -> LiveKubeVip.findEnv(container, "address").stream())
+                .flatMap(container -> KubeVipSettingsReader.findEnv(container, "address").stream())
                 .anyMatch(address -> !address.equals(spec.addresses().vip().toString()));
     }
 }

@@ -2,7 +2,7 @@
 package dev.hearth.provision.step;
 
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.PlannedChange;
 
 /** Describes planned changes to Kubernetes objects. */
@@ -13,7 +13,7 @@ public final class ObjectChanges {
     public static PlannedChange update(ObjectRef object, String target) {
         return new PlannedChange(
                 PlannedChange.Verb.CHANGE,
-                Message.verbatim(object),
+                LocalizableMessage.verbatim(object),
                 target,
                 object.kind().equals("DaemonSet"));
     }

@@ -4,24 +4,27 @@ package dev.hearth.provision.step;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.engine.plan.StepId;
 
-/** The ids of the control-plane steps. They are stable, because journals, logs, texts and pictures use them. */
+/**
+ * The ids of the control-plane steps. They must not change, because journals, logs, text bundles and screenshots refer
+ * to them.
+ */
 public final class StepIds {
     public static final StepId DOWNLOAD_INSTALLER = StepId.of("desktop/download-installer");
-    public static final StepId DOWNLOAD_K3S = StepId.of(StepNames.DOWNLOAD_K3S);
+    public static final StepId DOWNLOAD_K3S = StepId.of(WellKnownStepIds.DOWNLOAD_K3S);
     public static final StepId DETECT_CLUSTER = StepId.of("cluster/standing");
     public static final StepId START_SERVER = StepId.of("cluster/start-server");
     public static final StepId CREDENTIALS = StepId.of("cluster/credentials");
-    public static final StepId READY = StepId.of("cluster/" + StepNames.READY);
+    public static final StepId READY = StepId.of("cluster/" + WellKnownStepIds.READY);
     public static final StepId KUBE_VIP = StepId.of("cluster/kube-vip");
-    public static final StepId VIP = StepId.of(StepNames.VIP);
+    public static final StepId VIP = StepId.of(WellKnownStepIds.VIP);
     /** Replaces {@link #VIP} if the API server is reached at a server's own IP address. */
-    private static final StepId API = StepId.of(StepNames.API);
+    private static final StepId API = StepId.of(WellKnownStepIds.API);
 
     public static final StepId KUBECONFIG = StepId.of("desktop/kubeconfig");
-    public static final StepId VERIFY = StepId.of(StepNames.VERIFY);
+    public static final StepId VERIFY = StepId.of(WellKnownStepIds.VERIFY);
 
     public static final StepId SERVICE_LB = StepId.of("cluster/service-lb");
 
@@ -35,7 +38,7 @@ public final class StepIds {
     }
 
     public static StepId connect(NodeSpec node) {
-        return of(node, StepNames.CONNECT);
+        return of(node, WellKnownStepIds.CONNECT);
     }
 
     public static StepId facts(NodeSpec node) {
@@ -51,7 +54,7 @@ public final class StepIds {
     }
 
     public static StepId uploadK3s(NodeSpec node) {
-        return of(node, StepNames.UPLOAD_K3S);
+        return of(node, WellKnownStepIds.UPLOAD_K3S);
     }
 
     public static StepId registries(NodeSpec node) {
@@ -59,7 +62,7 @@ public final class StepIds {
     }
 
     public static StepId config(NodeSpec node) {
-        return of(node, StepNames.CONFIG);
+        return of(node, WellKnownStepIds.CONFIG);
     }
 
     public static StepId reload(NodeSpec node) {
@@ -71,15 +74,15 @@ public final class StepIds {
     }
 
     public static StepId install(NodeSpec node) {
-        return of(node, StepNames.INSTALL);
+        return of(node, WellKnownStepIds.INSTALL);
     }
 
     public static StepId join(NodeSpec node) {
         return of(
                 node,
                 node.role() == dev.hearth.domain.cluster.NodeRole.SERVER
-                        ? StepNames.JOIN_SERVER
-                        : StepNames.JOIN_AGENT);
+                        ? WellKnownStepIds.JOIN_SERVER
+                        : WellKnownStepIds.JOIN_AGENT);
     }
 
     /**

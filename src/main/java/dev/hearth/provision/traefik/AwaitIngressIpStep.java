@@ -2,7 +2,7 @@
 package dev.hearth.provision.traefik;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
@@ -51,7 +51,7 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
                         .toList())
                 .orElse(List.of());
         if (!assigned.equals(List.of(planned.toString()))) {
-            return ProbeResult.needed(Message.join(
+            return ProbeResult.needed(LocalizableMessage.join(
                     ": ",
                     assigned.isEmpty()
                             ? MessageKey.LOAD_BALANCER_IP_PENDING.of(TraefikManifests.SERVICE)
@@ -60,7 +60,7 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
         }
         LocalNetwork.TcpProbeResult reach = ports.network().probeTcp(planned, 443, Duration.ofSeconds(2));
         if (reach.state() != LocalNetwork.TcpProbeResult.State.OPEN) {
-            return ProbeResult.needed(Message.words(
+            return ProbeResult.needed(LocalizableMessage.words(
                     planned + ":443",
                     reach.state() == LocalNetwork.TcpProbeResult.State.REFUSED
                             ? MessageKey.CONNECTION_REFUSED.of()
@@ -71,7 +71,7 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
             return ProbeResult.needed(MessageKey.NO_ARP_REPLY.of(planned));
         }
         return ProbeResult.satisfied(
-                Message.list(MessageKey.PORT_OPEN.of(planned + ":443"), responder.map(mac -> "ARP " + mac)));
+                LocalizableMessage.list(MessageKey.PORT_OPEN.of(planned + ":443"), responder.map(mac -> "ARP " + mac)));
     }
 
     @Override
@@ -90,8 +90,9 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
     }
 
     /**
-     * Queries two nodes in parallel. At least one is not the announcer and gets a reply; the announcer itself would
-     * wait a second in vain.
+     * Returns the MAC address that answers ARP for the IP. Two nodes are queried in parallel, so that at least one is
+     * not the node that announces the IP. The announcing node gets no reply to its own request and would wait a second
+     * for it.
      */
     private Optional<String> findArpResponder(Ipv4 address) throws ProblemException, InterruptedException {
         return Parallel.findFirst(

@@ -6,7 +6,7 @@ import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -15,12 +15,12 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.port.LocalNetwork;
-import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.component.InstallOrderEdges;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class TraefikComponent implements Component {
 
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return CompletionEdges.toleratingCertificateFailure(
+        return InstallOrderEdges.toleratingCertificateFailure(
                 spec, PlatformStepIds.HTTPS, PlatformStepIds.TRAEFIK_ADDRESS, PlatformStepIds.ROUTES);
     }
 
@@ -80,7 +80,7 @@ public final class TraefikComponent implements Component {
         Optional<LiveObject> service = context.api().objects().get(TraefikManifests.SERVICE);
         if (!context.running()) {
             // The workload is the cause. Without a Service either, the cluster has no ingress yet that could be down.
-            return new HealthFindings(Message.EMPTY, List.of(), service.isEmpty(), Map.of());
+            return new HealthFindings(LocalizableMessage.EMPTY, List.of(), service.isEmpty(), Map.of());
         }
         Problem problem = Problem.blocking(ProblemCode.INGRESS_UNREACHABLE, Map.of("address", address));
         boolean pending = service.filter(found ->

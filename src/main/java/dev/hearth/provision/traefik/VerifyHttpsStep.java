@@ -3,7 +3,7 @@ package dev.hearth.provision.traefik;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -57,28 +57,28 @@ final class VerifyHttpsStep implements Step {
         if (httpResponse
                 .filter(response -> response.status() == 301 || response.status() == 308)
                 .isEmpty()) {
-            return ProbeResult.needed(Message.words(
+            return ProbeResult.needed(LocalizableMessage.words(
                     "http://" + host + "/",
                     httpResponse
-                            .map(response -> Message.verbatim(response.status()))
+                            .map(response -> LocalizableMessage.verbatim(response.status()))
                             .orElse(MessageKey.NO_RESPONSE.of())));
         }
         Optional<LocalNetwork.HttpResult> response =
                 ports.network().httpGet(new LocalNetwork.HttpTarget(address, host, true, "/"), TIMEOUT);
         Optional<LocalNetwork.ServerCertificate> presented = response.flatMap(LocalNetwork.HttpResult::certificate);
         if (response.isEmpty() || presented.isEmpty()) {
-            return ProbeResult.needed(Message.words("https://" + host + "/", MessageKey.NO_RESPONSE.of()));
+            return ProbeResult.needed(LocalizableMessage.words("https://" + host + "/", MessageKey.NO_RESPONSE.of()));
         }
         if (!issued.get().contains(presented.get().base64())) {
             return ProbeResult.needed(MessageKey.UNEXPECTED_CERTIFICATE.of(
                     presented.get().issuer(), presented.get().dnsNames()));
         }
         if (!response.get().headers().containsKey("x-content-type-options")) {
-            return ProbeResult.needed(Message.words(
+            return ProbeResult.needed(LocalizableMessage.words(
                     "https://" + host + "/",
                     MessageKey.SECURITY_HEADERS_MISSING.of(response.get().status())));
         }
-        return ProbeResult.satisfied(Message.list(
+        return ProbeResult.satisfied(LocalizableMessage.list(
                 MessageKey.ISSUED_BY.of(platform.wildcard(), presented.get().issuer()),
                 MessageKey.VALID_UNTIL.of(presented.get().notAfter().toString().substring(0, 10)),
                 MessageKey.HTTPS_VERIFIED.of(

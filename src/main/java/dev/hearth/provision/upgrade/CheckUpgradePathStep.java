@@ -3,7 +3,7 @@ package dev.hearth.provision.upgrade;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -63,7 +63,7 @@ final class CheckUpgradePathStep implements Step {
                         Map.of("node", node.name(), "found", node.kubeletVersion(), "required", version)));
             }
         }
-        return ProbeResult.satisfied(Message.verbatim(
+        return ProbeResult.satisfied(LocalizableMessage.verbatim(
                 nodes.stream()
                                 .map(node -> node.name() + " " + node.kubeletVersion())
                                 .collect(Collectors.joining(", ")) + " -> " + version));

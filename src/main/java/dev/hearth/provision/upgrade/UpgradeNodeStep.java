@@ -4,7 +4,7 @@ package dev.hearth.provision.upgrade;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -24,7 +24,7 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.K3sRestart;
 import dev.hearth.provision.step.StepIds;
-import dev.hearth.provision.step.TransferReports;
+import dev.hearth.provision.step.TransferMessages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ final class UpgradeNodeStep implements Step {
                     changes);
         }
         // Check this even if an earlier run upgraded the node. The next node must wait until this one is back.
-        Optional<Message> missing = restart.findUnmetCondition(context);
+        Optional<LocalizableMessage> missing = restart.findUnmetCondition(context);
         return missing.<ProbeResult>map(reason -> ProbeResult.needed(reason, restart.change()))
                 .orElseGet(() -> ProbeResult.satisfied(MessageKey.RUNNING_VERSION.of(version)));
     }
@@ -103,7 +103,12 @@ final class UpgradeNodeStep implements Step {
         if (!hasNewBinary(shell, context)) {
             ArtifactRepository.CachedFile binary = binary(context);
             shell.host()
-                    .upload(binary.file(), K3sPaths.BINARY, "0755", binary.sha256(), TransferReports.progress(context));
+                    .upload(
+                            binary.file(),
+                            K3sPaths.BINARY,
+                            "0755",
+                            binary.sha256(),
+                            TransferMessages.progress(context));
         }
         restart.restart(context);
     }

@@ -29,8 +29,8 @@ public final class UpgradePlanFactory {
     /**
      * Returns the plan.
      *
-     * @param upgradesComponents whether other components are to be upgraded too; a subsequent repair does that,
-     *     protected by the same snapshot
+     * @param upgradesComponents whether other components are to be upgraded too; a subsequent repair run upgrades them,
+     *     and the snapshot that this plan takes covers that run as well
      */
     public static Plan plan(ClusterSpec spec, Releases.K3s k3s, boolean upgradesComponents, StepPorts ports) {
         List<NodeSpec> order =

@@ -35,7 +35,7 @@ public final class AcceleratedClock implements EngineClock {
 
     private static double requirePositive(double factor) {
         if (!(factor > 0)) {
-            throw new IllegalArgumentException("time does not run by " + factor);
+            throw new IllegalArgumentException("The speed factor must be positive: " + factor);
         }
         return factor;
     }

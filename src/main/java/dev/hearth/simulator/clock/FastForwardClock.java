@@ -10,7 +10,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A clock that stands still while it is in use and jumps to the next sleeper's wake time once it has been idle briefly.
+ * A clock that does not advance while threads are using it. Once it has been idle briefly, it jumps to the wake time of
+ * the next sleeping thread.
  *
  * <p>On a busy machine this makes a test slower but causes no timeouts, unlike an accelerated clock.
  */

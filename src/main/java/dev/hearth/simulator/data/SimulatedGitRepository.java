@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The single repository on the simulated Git host. Access requires the world's lock. */
+/** The single repository on the simulated Git host. Callers must hold the lock of {@code SimulatedWorld}. */
 public final class SimulatedGitRepository {
     private static final String DEFAULT_BRANCH = "main";
 

@@ -87,7 +87,7 @@ public final class SimulatedObjectStore {
         KubernetesManifest existing = objects.get(ref);
         boolean differs = existing != null
                 && !lastApplied.containsKey(ref)
-                && FieldMaps.conflict(YamlDocuments.mutableContent(existing), YamlDocuments.mutableContent(manifest));
+                && NestedMaps.conflict(YamlDocuments.mutableContent(existing), YamlDocuments.mutableContent(manifest));
         if (differs) {
             throw Problem.blocking(
                             ProblemCode.API_CONFLICT,
@@ -113,7 +113,7 @@ public final class SimulatedObjectStore {
             return;
         }
         Map<String, Object> before = YamlDocuments.mutableContent(existing);
-        Map<String, Object> after = FieldMaps.merge(before, YamlDocuments.mutableContent(manifest));
+        Map<String, Object> after = NestedMaps.merge(before, YamlDocuments.mutableContent(manifest));
         if (!after.equals(before)) {
             store(YamlDocuments.toManifest(after), now);
         }
@@ -152,8 +152,8 @@ public final class SimulatedObjectStore {
         }
         Map<String, Object> rest = before == null
                 ? YamlDocuments.mutableContent(existing)
-                : FieldMaps.without(YamlDocuments.mutableContent(existing), YamlDocuments.mutableContent(before));
-        Map<String, Object> result = FieldMaps.merge(rest, YamlDocuments.mutableContent(desired));
+                : NestedMaps.without(YamlDocuments.mutableContent(existing), YamlDocuments.mutableContent(before));
+        Map<String, Object> result = NestedMaps.merge(rest, YamlDocuments.mutableContent(desired));
         // The same fields in a different order are the same object.
         return result.equals(YamlDocuments.mutableContent(existing)) ? existing : YamlDocuments.toManifest(result);
     }

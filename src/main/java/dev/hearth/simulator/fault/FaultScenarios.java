@@ -11,8 +11,8 @@ import dev.hearth.simulator.data.SimulatedDnsRecords;
 import java.util.Optional;
 
 /**
- * Defines where faults take effect and which plan settings they need, so that Practice users need not invent
- * credentials.
+ * Defines on which wizard page each fault is triggered and which plan settings it needs, so that users of Practice mode
+ * need not invent credentials.
  */
 public final class FaultScenarios {
     private static final String DOMAIN = "home.example.com";
@@ -24,7 +24,8 @@ public final class FaultScenarios {
     private FaultScenarios() {}
 
     /**
-     * Returns a field on the page where a fault takes effect, or empty if the default plan encounters the fault anyway.
+     * Returns a field on the wizard page whose settings trigger the fault, or empty if the default plan triggers it
+     * anyway.
      */
     public static Optional<FieldPath> relatedField(SimulatedFault fault) {
         return switch (fault) {

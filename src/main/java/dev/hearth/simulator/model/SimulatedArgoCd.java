@@ -9,7 +9,7 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.simulator.data.FieldMaps;
+import dev.hearth.simulator.data.NestedMaps;
 import dev.hearth.simulator.data.SimulatedGitRepository;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,8 +81,8 @@ final class SimulatedArgoCd {
     }
 
     /**
-     * Returns a key that changes whenever there is something new to compare. Reading all files on every tick would slow
-     * the simulator down.
+     * Returns a key that changes whenever Argo CD has something new to compare, so that unchanged state can be skipped.
+     * Reading all files on every simulation tick would slow the simulator down.
      */
     private String stateKey(SimulatedGitRepository.Head head) {
         return head.commit() + cluster.objects().hashCode();
@@ -120,8 +120,8 @@ final class SimulatedArgoCd {
     }
 
     /**
-     * Returns the manifests with the tracking annotation. An object without it, or with another Application's, is
-     * OutOfSync for that reason alone.
+     * Returns the manifests with Argo CD's tracking annotation added. A live object that lacks the annotation, or has
+     * that of another Application, is OutOfSync for that reason alone.
      */
     private List<KubernetesManifest> withTrackingIds(LiveObject application, SimulatedGitRepository.Head head) {
         String namespace = application.text("spec", "destination", "namespace").orElse("");
@@ -145,7 +145,7 @@ final class SimulatedArgoCd {
     private static List<KubernetesManifest> withTrackingIds(
             GitOpsLayout.Component component, List<KubernetesManifest> files) {
         return files.stream()
-                .map(file -> YamlDocuments.toManifest(FieldMaps.merge(
+                .map(file -> YamlDocuments.toManifest(NestedMaps.merge(
                         YamlDocuments.mutableContent(file),
                         Map.of(
                                 "metadata",
@@ -175,7 +175,7 @@ final class SimulatedArgoCd {
         }
         Map<String, Object> live = YamlDocuments.mutableContent(existing);
         // The live object may also have annotations and fields written by controllers.
-        return FieldMaps.merge(live, YamlDocuments.mutableContent(file)).equals(live);
+        return NestedMaps.merge(live, YamlDocuments.mutableContent(file)).equals(live);
     }
 
     private Map<String, Object> resourceStatus(KubernetesManifest file) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 final class SimulatedCertManager {
     private static final Duration REGISTRATION_TIME = Duration.ofSeconds(2);
     private static final Duration SIGNING_TIME = Duration.ofSeconds(2);
-    /** Time from order to certificate, as measured in the lab with Route 53. */
+    /** Time from ACME order to certificate, as measured on test VMs with Route 53. */
     private static final Duration CHALLENGE_TIME = Duration.ofSeconds(60);
 
     private static final Duration PRESENT_TIME = Duration.ofSeconds(3);
@@ -36,7 +36,7 @@ final class SimulatedCertManager {
     private final SimulatedCluster cluster;
     private final SimulatedWorld world;
     private final Map<String, Instant> issuanceStarts = new HashMap<>();
-    /** The state of each order when it was last written. */
+    /** The state of each ACME order at the time when its objects were last written. */
     private final Map<String, String> orderStates = new HashMap<>();
 
     SimulatedCertManager(SimulatedCluster cluster, SimulatedWorld world) {
@@ -44,7 +44,9 @@ final class SimulatedCertManager {
         this.world = world;
     }
 
-    /** Returns whether calls to the webhook reach something else. */
+    /**
+     * Returns whether the injected fault is active that sends calls for cert-manager's webhook to the wrong endpoint.
+     */
     boolean isWebhookMisrouted() {
         return world.hasFault(SimulatedFault.WRONG_WEBHOOK);
     }
@@ -144,7 +146,10 @@ final class SimulatedCertManager {
         }
     }
 
-    /** An ACME issuer gets its account after a delay. A CA issuer also needs its own certificate. */
+    /**
+     * Returns whether an issuer is ready. An ACME issuer registers its account after a delay. A CA issuer also needs
+     * its own certificate.
+     */
     private boolean isRegistered(LiveObject issuer, Instant now) {
         boolean oldEnough = cluster.age(issuer.ref(), now)
                 .filter(age -> age.compareTo(REGISTRATION_TIME) >= 0)

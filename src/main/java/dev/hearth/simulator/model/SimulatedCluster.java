@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The Kubernetes cluster of the simulated nodes: members, etcd quorum, objects and certificates. Access requires the
- * world's lock.
+ * The Kubernetes cluster of the simulated nodes: members, etcd quorum, objects and certificates. Callers must hold the
+ * lock of {@link SimulatedWorld}.
  */
 public final class SimulatedCluster {
     private static final Duration REGISTRATION_TIME = Duration.ofSeconds(2);
@@ -44,7 +44,7 @@ public final class SimulatedCluster {
     private final SimulatedArgoCd argoCd;
     private final SimulatedGitRepository git = new SimulatedGitRepository();
     private final SimulatedNodeObjects nodeObjects = new SimulatedNodeObjects(this);
-    private final SimulatedPods pods = new SimulatedPods(this);
+    private final SimulatedPodScheduler pods = new SimulatedPodScheduler(this);
     private final SimulatedServiceLb serviceLb = new SimulatedServiceLb(this);
     private final Map<SimulatedNode, Member> members = new LinkedHashMap<>();
     /** Servers from a restored snapshot that are no longer etcd members but still have Node objects. */
@@ -57,7 +57,8 @@ public final class SimulatedCluster {
     /**
      * A cluster member.
      *
-     * @param disk the disk with which it joined; a node with a different disk is not the same member
+     * @param disk the ID of the data disk that the node had when it joined; a node with a different disk is not the
+     *     same member
      * @param lastHeartbeat when its kubelet last reported
      */
     private record Member(boolean first, boolean isServer, int disk, Instant joined, Instant lastHeartbeat) {}
@@ -221,7 +222,7 @@ public final class SimulatedCluster {
         return nodeObjects;
     }
 
-    SimulatedPods pods() {
+    SimulatedPodScheduler pods() {
         return pods;
     }
 
@@ -236,7 +237,9 @@ public final class SimulatedCluster {
         return member != null && member.disk() == node.diskId();
     }
 
-    /** Returns whether the cluster still has a different machine under this node's name. */
+    /**
+     * Returns whether the cluster's member with this node's name is a different machine, which this node has replaced.
+     */
     boolean isReplaced(SimulatedNode node) {
         return members.containsKey(node) && !isMember(node);
     }
@@ -267,7 +270,10 @@ public final class SimulatedCluster {
         return isUp(node, now) && !now.isBefore(node.service().since().plus(READY_TIME));
     }
 
-    /** Returns whether etcd has a learner. It accepts only one at a time. */
+    /**
+     * Returns whether etcd has a learner (a new member that does not vote yet). etcd accepts only one learner at a
+     * time.
+     */
     boolean hasLearner(Instant now) {
         return members.keySet().stream().anyMatch(node -> isServer(node) && !isVoter(node, now));
     }
@@ -316,7 +322,7 @@ public final class SimulatedCluster {
         return List.copyOf(certificateSans);
     }
 
-    /** Discards the certificate. The next one has only the names that the servers request at that time. */
+    /** Discards the API server's certificate. The next one has only the SANs that the servers request at that time. */
     void regenerateCertificate() {
         certificateSans.clear();
     }

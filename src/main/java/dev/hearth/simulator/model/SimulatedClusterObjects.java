@@ -63,7 +63,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
     @Override
     public void dryRunApply(KubernetesManifest manifest) throws ProblemException, InterruptedException {
         server.call((cluster, node, now) -> {
-            SimulatedAdmission.admit(manifest, cluster, node, now);
+            SimulatedAdmissionWebhooks.admit(manifest, cluster, node, now);
             return manifest;
         });
     }
@@ -95,7 +95,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
         server.call((cluster, node, now) -> {
             if (SimulatedNodeObjects.isNode(ref)) {
                 cluster.nodeObjects().delete(ref.name(), now);
-            } else if (SimulatedPods.isPod(ref.apiVersion(), ref.kind())) {
+            } else if (SimulatedPodScheduler.isPod(ref.apiVersion(), ref.kind())) {
                 cluster.pods().delete(ref, now);
             } else {
                 cluster.objectStore().delete(ref);
@@ -104,7 +104,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
         });
     }
 
-    /** No simulated object has a finalizer. */
+    /** Needs no finalizer handling, because no simulated object has a finalizer. */
     @Override
     public void forceDelete(ObjectRef ref) throws ProblemException, InterruptedException {
         delete(ref);
@@ -146,7 +146,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
         return switch (kind) {
             case "Pod" ->
                 Stream.concat(
-                        SimulatedRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
+                        SimulatedImageRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
             case "Node" -> cluster.nodeObjects().all(now).stream();
             case "Deployment" ->
                 cluster.objects().containsKey(CORE_DNS) ? Stream.empty() : Stream.of(packagedCoreDns());

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Computes the status that the simulated cluster's controllers write to objects. */
 final class SimulatedControllers {
-    /** Time to pull an image and become ready, as measured in the lab. */
+    /** Time for a pod to pull its image and become ready, as measured on test VMs. */
     private static final Duration STARTUP_TIME = Duration.ofSeconds(12);
 
     private static final Duration IP_ASSIGNMENT_TIME = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ final class SimulatedControllers {
     static boolean isReady(ObjectRef ref, SimulatedCluster cluster, Instant now) {
         return cluster.age(ref, now)
                 .filter(age -> age.compareTo(STARTUP_TIME) >= 0
-                        && !SimulatedRegistry.blocksPull(ref, age, STARTUP_TIME, cluster, now))
+                        && !SimulatedImageRegistry.blocksPull(ref, age, STARTUP_TIME, cluster, now))
                 .isPresent();
     }
 

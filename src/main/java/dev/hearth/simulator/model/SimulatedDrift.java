@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.function.UnaryOperator;
 
 /**
- * Simulates changes made to an existing cluster outside Hearth. They are undone by turning the fault off or repaired by
- * Hearth.
+ * Simulates configuration drift: changes made to an existing cluster outside Hearth. Each change is an injected fault,
+ * and is undone when the fault is turned off or Hearth repairs it.
  */
 final class SimulatedDrift {
     private static final String DROP_IN = K3sPaths.CONFIG + ".d/90-own.yaml";

@@ -123,7 +123,10 @@ public final class SimulatedK3sService {
         certificate = SimulatedCertificate.NONE;
     }
 
-    /** k3s exits when etcd reports that this server is no longer a member. If restarted, it tries to join again. */
+    /**
+     * Stops k3s, which exits when etcd reports that this server is no longer a member. If restarted, it tries to join
+     * again.
+     */
     void onRemovedFromEtcd(Instant now) {
         if (isServer() && isRunning()) {
             log("level=info msg=\"This node has been removed from the cluster\"");
@@ -248,12 +251,15 @@ public final class SimulatedK3sService {
         phase = Phase.STARTING;
         since = now;
         processStart = now;
-        version = SimulatedArtifacts.installedK3sVersion(node);
+        version = SimulatedArtifactRepository.installedK3sVersion(node);
         flags = new SimulatedK3sSettings(node, command).read().orElse(flags);
         log("level=info msg=\"Starting k3s\"");
     }
 
-    /** A node that neither joins nor is a member initializes a cluster. A second cluster is not simulated. */
+    /**
+     * Completes the startup. A node that neither joins a cluster nor is already a member initializes a new cluster. The
+     * simulator does not support a second cluster.
+     */
     private void finishStartup(Instant now, boolean joined) {
         phase = Phase.RUNNING;
         since = now;

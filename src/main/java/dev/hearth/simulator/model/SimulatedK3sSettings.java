@@ -42,7 +42,7 @@ record SimulatedK3sSettings(SimulatedNode node, String command) {
         return args.stream().map(arg -> '"' + arg + '"').collect(Collectors.joining(",", "[", "]"));
     }
 
-    /** Returns the output of the {@code k3s-process} command. */
+    /** Returns the output of Hearth's {@code k3s-process} node command, which describes the running k3s process. */
     String describeProcess(String unit, Optional<Instant> started, SimulatedCertificate certificate) {
         StringBuilder text = new StringBuilder("survey=1\n");
         started.ifPresent(
@@ -73,7 +73,9 @@ record SimulatedK3sSettings(SimulatedNode node, String command) {
         return Arrays.asList(command.split(" +"));
     }
 
-    /** Drop-in files must use the YAML style that Hearth writes. */
+    /**
+     * Reads the flags from a configuration file. Drop-in files can be parsed only in the YAML style that Hearth writes.
+     */
     private Optional<K3sFlags> readFlags(String path) {
         String header = path.equals(K3sPaths.CONFIG) ? "" : "# hearth-cluster: x\n";
         return node.file(path)

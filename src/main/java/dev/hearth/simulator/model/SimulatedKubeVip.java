@@ -63,7 +63,7 @@ public final class SimulatedKubeVip {
         return setting("address").flatMap(Ipv4::parse);
     }
 
-    /** Returns the node that currently answers for the VIP. */
+    /** Returns the node that currently holds the VIP. */
     Optional<SimulatedNode> findHolder(Ipv4 address, Instant now) {
         return address()
                 .filter(address::equals)
@@ -130,7 +130,7 @@ public final class SimulatedKubeVip {
         return Optional.ofNullable(cluster.objects().get(DAEMON_SET_REF));
     }
 
-    /** Returns an environment variable of the container. */
+    /** Returns an environment variable of the kube-vip container. */
     private Optional<String> setting(String name) {
         KubernetesManifest current = manifest().orElse(null);
         if (!Objects.equals(current, parsedManifest)) {

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated node: its power state, files, kernel settings and k3s service. Access requires the world's lock. */
+/**
+ * A simulated node: its power state, files, kernel settings and k3s service. Callers must hold the lock of
+ * {@link SimulatedWorld}.
+ */
 public final class SimulatedNode {
     /** Time from power-on until sshd and the enabled services start. */
     private static final Duration BOOT_TIME = Duration.ofSeconds(6);
@@ -37,14 +40,14 @@ public final class SimulatedNode {
     /** Whether the node has etcd data from any cluster. */
     private boolean hasEtcdData;
 
-    private @Nullable SimulatedSnapshots snapshots;
+    private @Nullable SimulatedEtcdSnapshots snapshots;
     /** Distinguishes the successive installations at this address. */
     private int installationId;
     /** Distinguishes the successive disks that hold the k3s data. */
     private int diskId;
 
     /**
-     * The content of a file. Some files contain tokens, so none is ever printed.
+     * The content of a file. It is held as a secret and never printed, because some files contain tokens.
      *
      * @param mode the octal permissions, such as {@code 0600}
      */
@@ -61,10 +64,10 @@ public final class SimulatedNode {
 
     void attachTo(SimulatedWorld world) {
         service = new SimulatedK3sService(this, world);
-        snapshots = new SimulatedSnapshots(world, this);
+        snapshots = new SimulatedEtcdSnapshots(world, this);
     }
 
-    public SimulatedSnapshots snapshots() {
+    public SimulatedEtcdSnapshots snapshots() {
         return java.util.Objects.requireNonNull(snapshots);
     }
 
@@ -174,12 +177,12 @@ public final class SimulatedNode {
         hasEtcdData = false;
         installationId++;
         diskId++;
-        snapshots = new SimulatedSnapshots(world, this);
+        snapshots = new SimulatedEtcdSnapshots(world, this);
         service = new SimulatedK3sService(this, world);
         world.cluster().resetIfNoDataLeft();
     }
 
-    /** Mounts an empty disk at {@link K3sPaths#DATA}. The etcd membership still refers to the old one. */
+    /** Mounts an empty disk at {@link K3sPaths#DATA}. The node's etcd membership still refers to the old disk. */
     public void replaceDataDisk() {
         files.keySet().removeIf(path -> path.startsWith(K3sPaths.DATA));
         images.clear();

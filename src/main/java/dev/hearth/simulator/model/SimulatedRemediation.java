@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Simulates the node faults that a remediation command can fix, and those commands. A successful command clears the
- * fault.
+ * Simulates the node faults that Hearth can fix automatically, and the remediation commands that fix them. A successful
+ * command clears the fault.
  */
 final class SimulatedRemediation {
-    /** The node that has all of these faults. */
+    /** The node on which all remediable faults are injected. */
     static final String FAULTY_NODE = "node2";
 
     private static final String CMDLINE = "/boot/firmware/cmdline.txt";
@@ -114,7 +114,9 @@ final class SimulatedRemediation {
         node.write(USER_RULES_FILE, new SimulatedNode.FileContent(Secret.of(rules), "0640"));
     }
 
-    /** Returns the rules that Hearth added, in the form in which a node lists its leftovers. */
+    /**
+     * Returns the firewall rules that Hearth added, in the format in which a node lists what remains to be uninstalled.
+     */
     List<String> hearthRules() {
         return readUserRules()
                 .lines()
@@ -174,7 +176,7 @@ final class SimulatedRemediation {
                 .formatted(
                         clockSkewed ? "no" : "yes",
                         clockSkewed ? "no" : "yes",
-                        BOOT_EPOCH_SECONDS - (clockSkewed ? SimulatedSurvey.CLOCK_LAG.toSeconds() : 0)));
+                        BOOT_EPOCH_SECONDS - (clockSkewed ? SimulatedNodeFactsScript.CLOCK_LAG.toSeconds() : 0)));
         boolean noMemoryCgroup = hasFault(world, node, SimulatedFault.NO_MEMORY_CGROUP);
         text.append("cgroup.controllers=cpuset cpu io ")
                 .append(noMemoryCgroup ? "" : "memory ")

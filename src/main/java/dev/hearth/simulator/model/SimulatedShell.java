@@ -34,7 +34,7 @@ public final class SimulatedShell {
         String first = args.isEmpty() ? "" : args.getFirst();
         return switch (command.name()) {
             case "may-work" -> new CommandResult(0, "", "");
-            case "survey" -> success(SimulatedSurvey.render(world, node, args, receivedAt));
+            case "survey" -> success(SimulatedNodeFactsScript.render(world, node, args, receivedAt));
             case "mesh" -> success(probeConnectivity(args, now));
             case "read-file" -> file(first).map(file -> success(file.text())).orElseGet(SimulatedShell::absent);
             case "sum-file" ->
@@ -47,7 +47,7 @@ public final class SimulatedShell {
                         .orElseGet(SimulatedShell::absent);
             case "k3s-version" ->
                 file(first)
-                        .map(file -> success(SimulatedArtifacts.installedK3sVersion(node) + "\n"))
+                        .map(file -> success(SimulatedArtifactRepository.installedK3sVersion(node) + "\n"))
                         .orElseGet(SimulatedShell::absent);
             case "write-file" ->
                 write(

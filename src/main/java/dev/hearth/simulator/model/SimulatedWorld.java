@@ -50,8 +50,8 @@ public final class SimulatedWorld {
 
     public synchronized <T, E extends Exception> T withLock(Action<T, E> action) throws E {
         Instant now = clock.now();
-        // Limit the catch-up after a long pause, such as a window left open overnight. The state settles within that
-        // time, and half a million ticks would take too long.
+        // Limit how much time is simulated after a long pause, such as a window left open overnight. The state settles
+        // within the limit, and simulating half a million ticks would take too long.
         if (lastTick.isBefore(now.minus(MAX_CATCH_UP))) {
             lastTick = now.minus(MAX_CATCH_UP);
         }
@@ -123,7 +123,7 @@ public final class SimulatedWorld {
     }
 
     /**
-     * Sets the target of the VIP faults.
+     * Sets the IP address that the injected VIP faults affect.
      *
      * @param address the VIP that another host takes or that is dropped from the API server's certificate
      */
@@ -132,12 +132,15 @@ public final class SimulatedWorld {
         drift = new SimulatedDrift(this, address);
     }
 
-    /** Returns whether the conflicting device, which serves its web page on every port, has the given address. */
+    /**
+     * Returns whether the device that simulates an IP conflict has the given address. That device serves its web page
+     * on every port.
+     */
     boolean hasConflictingDevice(Ipv4 address) {
         return hasFault(SimulatedFault.VIP_TAKEN) && isContestedVip(address);
     }
 
-    /** Returns whether the address is the target of the VIP faults. */
+    /** Returns whether the injected VIP faults affect this address. */
     public boolean isContestedVip(Ipv4 address) {
         return address.equals(contestedVip);
     }

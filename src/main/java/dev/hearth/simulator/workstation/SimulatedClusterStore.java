@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps drafts in memory. Each cluster's folder is inside the simulator's own folder. */
+/** Keeps cluster drafts in memory. Each cluster's folder is inside the simulator's own folder. */
 public final class SimulatedClusterStore implements ClusterStore {
     private final Path root;
     private final InstantSource clock;

@@ -50,7 +50,9 @@ public final class SimulatedKubeconfigs implements KubeconfigStore {
         files.remove(file);
     }
 
-    /** Returns the kubeconfig that was stored in a file. A simulated file holds complete kubeconfigs by name. */
+    /**
+     * Returns the kubeconfig that was stored in a file. A simulated file is a map from names to complete kubeconfigs.
+     */
     @Override
     public synchronized Secret load(Path file) throws ProblemException {
         return Optional.ofNullable(files.get(file))

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** In-memory recovery kits, so that Practice mode leaves nothing in the user's home folder. */
 public final class SimulatedRecoveryKits implements RecoveryKitStore {
-    /** The time that scrypt takes. */
+    /** The simulated time that scrypt takes to derive the key from the passphrase. */
     private static final Duration KEY_DERIVATION_TIME = Duration.ofSeconds(1);
 
     private final SimulatedWorld world;

@@ -35,8 +35,9 @@ public abstract class AbstractSecretStore implements SecretStore {
     }
 
     /**
-     * A value that the user enters counts as entered even if it equals the restored one. No field displays a restored
-     * value, so the user must have meant it.
+     * Returns the secret only if the user entered it, as opposed to its being restored from the keychain. An entered
+     * value counts even if it equals the restored one: no field displays restored values, so the user must have typed
+     * it deliberately.
      */
     @Override
     public final Optional<Secret> findEntered(SecretRef ref) {

@@ -26,12 +26,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Dialog that asks for a cluster that is not yet on this computer, shows what was found, and opens it. */
+/**
+ * Dialog for importing a cluster that is not yet stored on this computer. It asks for the source, shows what was found,
+ * and opens the cluster.
+ */
 public final class ClusterImportDialog {
     private static final double WIDTH = 632;
 
-    private final ClusterImport clusterImport;
-    private final ImportView view;
+    private final ClusterImportWorkflow clusterImport;
+    private final ImportMethodView view;
     private final Texts texts;
     private final ScrollPane content = new UncachedScrollPane();
     private final VBox problems = new CachingVBox(8);
@@ -41,7 +44,8 @@ public final class ClusterImportDialog {
     private final Button backButton;
     private final Button nextButton;
 
-    private ClusterImportDialog(ClusterImport clusterImport, ImportView view, Texts texts, Runnable cancel) {
+    private ClusterImportDialog(
+            ClusterImportWorkflow clusterImport, ImportMethodView view, Texts texts, Runnable cancel) {
         this.clusterImport = clusterImport;
         this.view = view;
         this.texts = texts;
@@ -68,7 +72,8 @@ public final class ClusterImportDialog {
      *
      * @param cancel closes the dialog; nothing has been changed at that point
      */
-    public static ModalDialog of(ClusterImport clusterImport, ImportView view, Texts texts, Runnable cancel) {
+    public static ModalDialog of(
+            ClusterImportWorkflow clusterImport, ImportMethodView view, Texts texts, Runnable cancel) {
         Runnable close = () -> {
             view.viewModel().cancel();
             cancel.run();
@@ -102,7 +107,7 @@ public final class ClusterImportDialog {
     private void refresh() {
         boolean isBusy = view.viewModel().busyProperty().getValue();
         if (busyShown.getValue() && !isBusy) {
-            // The result is shown when the busy indicator disappears.
+            // Do not show the result yet. It is shown when the busy indicator disappears.
             return;
         }
         Optional<Region> found = view.result();

@@ -49,7 +49,8 @@ public class CachingVBox extends VBox {
     }
 
     /**
-     * Clears the cache. Every change of the content calls this method, and JavaFX's own size cache relies on that too.
+     * Clears the cached heights. Every change of the content calls this method; JavaFX clears its own size cache in the
+     * same way.
      */
     @Override
     public void requestLayout() {

@@ -25,7 +25,7 @@ public final class ChoiceRow extends HBox {
     /**
      * Creates the row.
      *
-     * @param choices the possible draft values; the first is also selected when the value is empty
+     * @param choices the possible values in the draft; the first choice is also selected when the draft value is empty
      */
     public ChoiceRow(FieldModel model, String key, Texts texts, String... choices) {
         this(model, new SimpleStringProperty(""), key, texts, choices);

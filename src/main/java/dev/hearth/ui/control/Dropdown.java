@@ -41,7 +41,7 @@ public final class Dropdown<T> extends ComboBox<T> {
 
             @Override
             public T fromString(String text) {
-                throw new UnsupportedOperationException("nothing is typed here");
+                throw new UnsupportedOperationException("The dropdown is not editable");
             }
         });
     }

@@ -15,7 +15,7 @@ import javafx.scene.layout.VBox;
  * are entered.
  */
 public final class KeychainCheckBox extends HBox {
-    /** In pixels. */
+    /** The minimum width of the check box, in pixels. */
     private static final double MIN_WIDTH = 160;
 
     private final CheckBox checkBox;
@@ -32,8 +32,8 @@ public final class KeychainCheckBox extends HBox {
         Buttons.withHelp(checkBox, texts.get("help.keep"));
         checkBox.setWrapText(true);
         checkBox.setMinHeight(Region.USE_PREF_SIZE);
-        // The first layout uses the minimum width. Wrapping to lines of one or two letters is wasted work, and JavaFX
-        // fails on some such lines in right-to-left text.
+        // The first layout uses the minimum width. Without this limit the text would wrap to lines of one or two
+        // letters, which wastes time and can make JavaFX fail on right-to-left text.
         checkBox.setMinWidth(MIN_WIDTH);
         note = new FieldMessage("", texts);
         VBox column = new CachingVBox(3, checkBox, note);

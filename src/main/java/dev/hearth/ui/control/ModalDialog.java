@@ -79,8 +79,8 @@ public final class ModalDialog extends StackPane {
     }
 
     /**
-     * Returns whether the target is a list or table of this dialog. These controls consume Escape as if a cell were
-     * being edited.
+     * Returns whether the event target is a list or table in this dialog. Lists and tables consume Escape as if a cell
+     * were being edited.
      */
     private boolean swallowsEscape(EventTarget target) {
         Node node = target instanceof ListView || target instanceof TableView ? (Node) target : null;

@@ -15,9 +15,14 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/** Creates the parts that all views of a problem share. */
+/**
+ * Creates the controls that all views of a problem share, such as the description, the raw message and the Copy button.
+ */
 public final class ProblemViews {
-    /** Longer raw messages are cut off on screen, so that the fix stays in view. Copy includes every line. */
+    /**
+     * Raw messages with more lines are cut off on screen, so that the suggested fix stays in view. The Copy button
+     * copies every line.
+     */
     private static final int VISIBLE_DETAIL_LINES = 8;
 
     private ProblemViews() {}

@@ -32,7 +32,7 @@ public final class ResponsiveColumns extends CachingVBox {
                 .addListener((observable, oldValue, newValue) -> setStacked(newValue.doubleValue() < breakpoint));
     }
 
-    /** The content adapts to any width. */
+    /** Requires no minimum width from the parent, because the content adapts to any width. */
     @Override
     protected double computeMinWidth(double height) {
         return 0;

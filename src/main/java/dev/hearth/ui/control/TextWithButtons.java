@@ -27,7 +27,7 @@ public final class TextWithButtons extends Region {
         return Orientation.HORIZONTAL;
     }
 
-    /** The content adapts to any width. */
+    /** Requires no minimum width from the parent, because the content adapts to any width. */
     @Override
     protected double computeMinWidth(double height) {
         return 0;

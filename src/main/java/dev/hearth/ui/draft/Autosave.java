@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Saves the draft in the background one second after its last change. No change is lost: {@link #flush} saves what is
- * pending when the window closes. {@link DraftLocation} decides where the draft is stored. If another process changes
- * the stored draft, the open draft is reloaded.
+ * pending when the window closes. {@link DraftStorageTracker} decides where the draft is stored. If another process
+ * changes the stored draft, the open draft is reloaded.
  */
 public final class Autosave {
     private static final Duration DEBOUNCE = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ public final class Autosave {
     private final Executor ui;
     private final DelayScheduler scheduler;
     private final Consumer<Optional<Problem>> resultListener;
-    private final DraftLocation location;
+    private final DraftStorageTracker location;
     private Optional<ClusterDraft> pending = Optional.empty();
     private Runnable cancelScheduled = () -> {};
 
@@ -46,7 +46,7 @@ public final class Autosave {
         this.ui = ui;
         this.scheduler = scheduler;
         this.resultListener = resultListener;
-        this.location = new DraftLocation(store);
+        this.location = new DraftStorageTracker(store);
         model.draftProperty().addListener((observable, oldValue, newValue) -> onDraftChanged(newValue));
         model.setStoreSync(this::syncWithStore);
     }
@@ -108,8 +108,8 @@ public final class Autosave {
     }
 
     /**
-     * Loads an external change unless the user has edited the draft or opened another one in the meantime. Saving such
-     * edits reports the conflict.
+     * Loads a draft that another process has stored, unless the user has edited the open draft or opened another one in
+     * the meantime. In that case, saving the user's edits reports the conflict.
      */
     private void applyExternalChange(Optional<ClusterDraft> lastStored, ClusterDraft external) {
         if (location.lastKnownStored().equals(lastStored) && location.isInSync(model.get())) {
@@ -143,7 +143,8 @@ public final class Autosave {
         Optional<Problem> failure = Optional.empty();
         Optional<Problem> nameProblem = Optional.empty();
         try {
-            // The draft is saved before the field loses the focus, so the repository URL may still contain a token.
+            // Autosave can run while the user is still typing in the repository URL field, so the URL may still contain
+            // a token, which must not be saved.
             nameProblem = location.save(draft.withPlatform(
                             draft.platform().withGit(draft.platform().git().withoutCredentials())))
                     .map(problem -> problem.withField(NAME_FIELD));

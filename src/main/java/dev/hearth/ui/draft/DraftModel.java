@@ -29,8 +29,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Holds the draft as one immutable value, together with its validation result. Pages are views of it: going back,
- * opening a plan file and suggesting IP addresses all just set the draft. Use only on the FX thread.
+ * Holds the draft (the cluster settings being edited) as one immutable value, together with its validation result. All
+ * pages are views of the draft: going back, opening a plan file and suggesting IP addresses all just set it. Use only
+ * on the FX thread.
  */
 public final class DraftModel {
     private final Function<ClusterDraft, ValidationResult> validator;
@@ -107,8 +108,8 @@ public final class DraftModel {
     }
 
     /**
-     * Saves pending changes, or else reloads changes that others have stored. May block. The reload happens on the FX
-     * thread.
+     * Saves pending changes, or else reloads changes that another process has stored. May block. The reload happens on
+     * the FX thread.
      *
      * @return whether the draft is being reloaded
      * @throws ProblemException STORE_CHANGED if both the open and the stored draft have changed
@@ -125,7 +126,7 @@ public final class DraftModel {
      */
     public void requireCurrent(PreparedPlan plan) throws ProblemException {
         boolean changed = storeSync.sync(true) || !prepared.get().equals(Optional.of(plan));
-        // A removal changes the plan itself and may be resumed afterwards.
+        // A node removal is exempt, because it changes the stored plan itself and may be resumed afterwards.
         if (changed && plan.operation() != OperationType.REMOVAL) {
             throw Problem.blocking(
                             ProblemCode.STORE_CHANGED,

@@ -33,8 +33,8 @@ public final class FieldModel {
     /**
      * Creates the model.
      *
-     * @param field the field that problems of this value refer to; it may change, for example with the selected node
-     *     (then call {@link #reload})
+     * @param field supplies the field path that problems of this value refer to. The path may change, for example when
+     *     another node is selected; call {@link #reload} after such a change.
      */
     public FieldModel(
             DraftModel model,

@@ -39,7 +39,10 @@ public final class KeychainSync {
     private final Set<SecretRef> loadedRefs = new HashSet<>();
 
     private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
-    /** Empty forces the next write. */
+    /**
+     * The secrets that were last written to the keychain, so that an unchanged set is not written again. Empty forces
+     * the next write.
+     */
     private Optional<Map<SecretRef, Secret>> lastWritten = Optional.empty();
     /**
      * True until the stored secrets have been read. Overwriting them earlier would lose those that the user has not
@@ -54,7 +57,7 @@ public final class KeychainSync {
     @FunctionalInterface
     private interface KeychainTask {
         /**
-         * Runs in the background.
+         * Accesses the keychain on a background thread.
          *
          * @return the action to run afterwards on the FX thread
          */
@@ -89,7 +92,7 @@ public final class KeychainSync {
      * Switches to another cluster. Secrets read for the previous cluster are dropped, because they must not be sent to
      * this cluster's nodes.
      *
-     * @param built whether the cluster exists
+     * @param built whether the cluster has already been built
      */
     public void onClusterOpened(boolean built) {
         generation++;
@@ -106,8 +109,8 @@ public final class KeychainSync {
     public void saveSecrets() {
         Map<SecretRef, Secret> entered = new HashMap<>(secrets.snapshot());
         if (clusterExists && secrets.findEntered(SecretRef.dnsCredential()).isPresent()) {
-            // Do not store it yet. A credential loaded from the keychain later would not be applied to the cluster,
-            // which still has the old one.
+            // Do not store a newly entered DNS credential until a run has applied it. A credential loaded from the
+            // keychain is never applied to an existing cluster, so the cluster would keep the old one.
             entered.remove(SecretRef.dnsCredential());
         }
         Map<SecretRef, Secret> toSave = SecretRetentionPolicy.selectForStorage(entered, draft.get());
@@ -120,7 +123,7 @@ public final class KeychainSync {
         }
     }
 
-    /** Called when the cluster has received all entered secrets. */
+    /** Called after a successful run, when the cluster has received all entered secrets. */
     private void onRunSucceeded() {
         clusterExists = true;
         secrets.findEntered(SecretRef.dnsCredential())
@@ -169,7 +172,8 @@ public final class KeychainSync {
 
     private void enqueue(KeychainTask task) {
         int ownGeneration = generation;
-        // The keychain may be slow, and another cluster may be open by the time the task runs.
+        // Determine the cluster now, because the keychain may be slow and another cluster may be open by the time the
+        // task runs.
         Supplier<Optional<String>> storedName = autosave.storedNameSupplier();
         lastTask = lastTask.thenRunAsync(
                 () -> {

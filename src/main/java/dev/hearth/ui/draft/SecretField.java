@@ -13,7 +13,7 @@ public final class SecretField {
     private final SecretRef ref;
     private final FieldModel field;
     private Optional<Secret> typed = Optional.empty();
-    /** Empty if the field has no confirmation field. */
+    /** The text of the confirmation field, or empty if this secret has no confirmation field. */
     private Optional<String> confirmation = Optional.empty();
 
     /**

@@ -12,10 +12,11 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 
 /**
- * The undo history of one part of the draft. A step is what the user perceives as one action, such as editing a field
- * or dragging a range. The editor ends a step by calling {@link #commit}. Opening another draft clears the history.
+ * The undo history of one section of the draft, such as the network settings. An undo step is what the user perceives
+ * as one action, such as editing a field or dragging a range. The editor ends a step by calling {@link #commit}.
+ * Opening another draft clears the history.
  *
- * @param <T> the type of the part, which must be a value
+ * @param <T> the type of the section, which must be an immutable value
  */
 public final class UndoHistory<T> {
     private static final int MAX_STEPS = 200;
@@ -39,7 +40,7 @@ public final class UndoHistory<T> {
         this.committed = getter.apply(model.get());
         model.draftProperty().addListener((observable, oldValue, newValue) -> updateAvailability());
         model.onOpened(this::clear);
-        // A run has applied the draft to real machines.
+        // Clear the history after a run, because the run has applied the draft to real machines.
         model.lastRunProperty().addListener((observable, oldValue, newValue) -> clear());
     }
 
@@ -48,7 +49,10 @@ public final class UndoHistory<T> {
         restoreListener = listener;
     }
 
-    /** Sets a rule that derives additional changes of a step from the previous and the current value. */
+    /**
+     * Sets a rule that adjusts the value when an undo step is committed. It receives the previous and the current
+     * value, and returns the value to record.
+     */
     public void setCommitRule(BinaryOperator<T> rule) {
         commitRule = rule;
     }

@@ -2,14 +2,14 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,24 +21,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The result of a dry run so far, computed as a fold over its events.
+ * The result of a dry run so far, accumulated from its events.
  *
  * @param probedCount the number of steps probed
- * @param satisfied the evidence of steps that are already satisfied
- * @param changesByStep changes by the ordinal of their step
- * @param changes changes by target, then by component, in plan order
+ * @param satisfied the steps that are already up to date, each with the evidence that shows it
+ * @param changesByStep changes by the index of their step in the plan
+ * @param changes changes by target (a node, the cluster or this computer), then by component, in plan order
  * @param failed the problems of steps that cannot be applied; a missing secret is attached to the field where it is
  *     entered
  */
 public record DryRunResult(
         int probedCount,
-        Map<StepId, Evidence> satisfied,
+        Map<StepId, StepEvidence> satisfied,
         SortedMap<Integer, List<PlannedChange>> changesByStep,
         Map<String, Map<String, List<PlannedChange>>> changes,
         Map<StepId, Problem> failed) {
-    /** Steps whose result can be on a node only after a run of this plan. */
+    /** The steps that can be up to date on a node only if this plan has been run there before. */
     private static final Set<String> INSTALL_STEPS = Set.of(
-            StepNames.UPLOAD_K3S, StepNames.CONFIG, StepNames.INSTALL, StepNames.JOIN_SERVER, StepNames.JOIN_AGENT);
+            WellKnownStepIds.UPLOAD_K3S,
+            WellKnownStepIds.CONFIG,
+            WellKnownStepIds.INSTALL,
+            WellKnownStepIds.JOIN_SERVER,
+            WellKnownStepIds.JOIN_AGENT);
 
     public static DryRunResult empty() {
         return new DryRunResult(0, Map.of(), new TreeMap<>(), Map.of(), Map.of());
@@ -55,7 +59,7 @@ public record DryRunResult(
     public DryRunResult with(RunEvent event, PreparedPlan prepared) {
         return switch (event) {
             case RunEvent.StepSatisfied satisfiedEvent -> {
-                Map<StepId, Evidence> all = new LinkedHashMap<>(satisfied);
+                Map<StepId, StepEvidence> all = new LinkedHashMap<>(satisfied);
                 all.put(satisfiedEvent.step(), satisfiedEvent.evidence());
                 yield new DryRunResult(probedCount + 1, Map.copyOf(all), changesByStep, changes, this.failed);
             }
@@ -83,13 +87,13 @@ public record DryRunResult(
                 .ordinal(failed.step())
                 .filter(step -> prepared.plan().info(step).node() != null)
                 .isPresent();
-        return MissingInput.isMissingSecret(failed.problem())
-                ? failed.problem().withField(MissingInput.fieldFor(failed.problem(), isNodeStep))
+        return MissingInputProblems.isMissingSecret(failed.problem())
+                ? failed.problem().withField(MissingInputProblems.fieldFor(failed.problem(), isNodeStep))
                 : failed.problem();
     }
 
-    /** Returns the evidence of a satisfied step, or empty if the step has not been probed or has work to do. */
-    public Optional<Evidence> evidence(String step) {
+    /** Returns the evidence that a step is up to date, or empty if the step has not been probed or has work to do. */
+    public Optional<StepEvidence> evidence(String step) {
         return Optional.ofNullable(satisfied.get(StepId.of(step)));
     }
 
@@ -126,8 +130,8 @@ public record DryRunResult(
     }
 
     /**
-     * Returns whether the changes reboot a machine. Only node remediation does; other restarts apply to a named
-     * service.
+     * Returns whether the changes reboot a machine. Only automatic fixes of preflight findings reboot; all other
+     * restarts apply to a named service.
      */
     public static boolean includesReboot(Map<String, List<PlannedChange>> byComponent) {
         return byComponent.getOrDefault("nodes", List.of()).stream()

@@ -3,11 +3,11 @@ package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.domain.problem.StackTraceFingerprint;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.ui.fx.BatchingQueue;
@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 
 /** Runs one dry run at a time in the background and ignores events from superseded runs. Use only on the FX thread. */
 public final class DryRunTask {
-    private final RunPlan runPlan;
+    private final RunPreparedPlan runPlan;
     private final Executor background;
     private final Executor ui;
     private Optional<ActiveRun> currentRun = Optional.empty();
@@ -46,7 +46,7 @@ public final class DryRunTask {
         void onFailed(Problem problem);
     }
 
-    public DryRunTask(RunPlan runPlan, Executor background, Executor ui) {
+    public DryRunTask(RunPreparedPlan runPlan, Executor background, Executor ui) {
         this.runPlan = runPlan;
         this.background = background;
         this.ui = ui;
@@ -93,8 +93,8 @@ public final class DryRunTask {
         } catch (ProblemException e) {
             fail(ownGeneration, listener, e.problem());
         } catch (RuntimeException e) {
-            // The exception's message is omitted, because only the fault handler redacts secrets. That handler also
-            // saves the report.
+            // Omit the exception's message, because only the handler for uncaught exceptions redacts secrets. That
+            // handler also saves the error report.
             fail(
                     ownGeneration,
                     listener,
@@ -102,7 +102,7 @@ public final class DryRunTask {
                             ProblemCode.HEARTH_FAULT,
                             Map.of(
                                     "fault",
-                                    StackTraceCode.of(e),
+                                    StackTraceFingerprint.of(e),
                                     "found",
                                     e.getClass().getSimpleName())));
             throw e;
@@ -138,8 +138,8 @@ public final class DryRunTask {
                 currentRun = Optional.empty();
             }
             listener.onEntries(prepared, entries);
-            // Reschedule through another thread. On the FX thread the task would run immediately and leave no time for
-            // other work.
+            // Reschedule through another thread. If submitted from the FX thread, the task would run immediately and
+            // leave no time for other events.
             background.execute(() -> ui.execute(() -> deliverEntries(ownGeneration, prepared, inbox, listener)));
         }
     }

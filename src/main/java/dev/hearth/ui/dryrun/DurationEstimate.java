@@ -2,7 +2,7 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Plan;
@@ -16,13 +16,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The estimated duration of a run, as a range. Measurements narrow the range, and unmeasured steps widen it.
+ * The estimated duration of a run, as a range. Durations measured in earlier runs narrow the range, and unmeasured
+ * steps widen it.
  *
  * @param total the duration from start to finish
- * @param external the part spent waiting for the certificate authority and for DNS
+ * @param external the time spent waiting for the certificate authority and for DNS
  * @param steps the number of steps with work to do
  * @param knownSteps how many of those steps have run before
- * @param runs the number of earlier runs that they come from
+ * @param runs the number of earlier runs that the measurements come from
  */
 public record DurationEstimate(Range total, Range external, int steps, int knownSteps, int runs) {
     /** Speeds of a slow and a fast home internet connection: 10 and 200 Mbit/s. */
@@ -34,14 +35,14 @@ public record DurationEstimate(Range total, Range external, int steps, int known
     private static final int ROUND_TRIPS_PER_STEP = 10;
 
     /**
-     * Bounds in tenths of the expected duration. In the lab, three servers took 5 and certificates took 14, and a slow
-     * SD card takes longer than the lab.
+     * The lower and upper bound, in tenths of the expected duration. On test VMs, building three servers took 5 tenths
+     * and issuing certificates took 14. The upper bound is higher still, because nodes with a slow SD card take longer.
      */
     private static final int MIN_TENTHS = 5;
 
     private static final int MAX_TENTHS = 18;
     private static final Set<String> EXTERNAL_STEPS =
-            Set.of(StepNames.CERTIFICATE, StepNames.STAGING_CERTIFICATE, StepNames.DNS_TEST);
+            Set.of(WellKnownStepIds.CERTIFICATE, WellKnownStepIds.STAGING_CERTIFICATE, WellKnownStepIds.DNS_TEST);
 
     /**
      * A range of durations.
@@ -51,7 +52,7 @@ public record DurationEstimate(Range total, Range external, int steps, int known
     public record Range(Duration min, Duration max) {
         static final Range ZERO = new Range(Duration.ZERO, Duration.ZERO);
 
-        /** Returns a range whose bounds are given in tenths of the time. */
+        /** Returns the range from {@code min} tenths to {@code max} tenths of the given time. */
         private static Range scaled(Duration time, int min, int max) {
             return new Range(
                     time.multipliedBy(min).dividedBy(10), time.multipliedBy(max).dividedBy(10));
@@ -136,8 +137,8 @@ public record DurationEstimate(Range total, Range external, int steps, int known
     }
 
     /**
-     * Returns the longest time that the nodes' image pulls take. Step estimates assume a connection that is fast enough
-     * for them.
+     * Returns the longest time that the nodes' image pulls can take. The expected durations of steps assume a fast
+     * connection and do not cover this.
      */
     private static Duration maxImagePullTime(DownloadEstimate downloadEstimate) {
         return transferTime(
@@ -145,7 +146,7 @@ public record DurationEstimate(Range total, Range external, int steps, int known
                 downloadEstimate.bytesPerSecond().orElse(SLOW_BYTES_PER_SECOND));
     }
 
-    /** All files share one internet connection. */
+    /** Returns the time to download the given total. All files share one internet connection, so their sizes add up. */
     private static Duration transferTime(long bytes, long speed) {
         return Duration.ofMillis(1000 * bytes / speed);
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Dry runs, their results, and the display of planned changes, which several pages share. The result fold is tested as
+ * Dry runs, their results, and the display of planned changes, which several pages share. The results are tested as
  * plain values.
  */
 @NullMarked

@@ -11,9 +11,9 @@ import javafx.beans.value.ObservableValue;
 import javafx.beans.value.ObservableValueBase;
 
 /**
- * Delays a value for display so that busy indicators do not flicker: an indicator appears only if the wait lasts, and
- * then stays long enough to be read. Logic should use the source value, which is ahead of this one. Use only on the FX
- * thread.
+ * Delays a value for display so that busy indicators do not flicker: an indicator appears only if the wait is longer
+ * than {@link #SHOW_DELAY}, and then stays long enough to be read. Program logic should use the source value, because
+ * this one lags behind it. Use only on the FX thread.
  */
 public final class DelayedBusyIndicator<S> extends ObservableValueBase<S> {
     /** Waits shorter than this show no indicator. */

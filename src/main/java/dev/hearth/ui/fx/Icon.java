@@ -23,7 +23,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignW;
 
 /** The icons that Hearth uses, named by meaning. An icon accompanies a text and never conveys a meaning on its own. */
 public enum Icon {
-    // States.
+    // Icons for states.
     OK(MaterialDesignC.CHECK_CIRCLE),
     CHECK(MaterialDesignC.CHECK_BOLD),
     WARNING(MaterialDesignA.ALERT),
@@ -38,7 +38,7 @@ public enum Icon {
     SKIPPED(MaterialDesignD.DEBUG_STEP_OVER),
     CANCELLED(MaterialDesignC.CANCEL),
     WOULD_CHANGE(MaterialDesignP.PENCIL),
-    // Objects.
+    // Icons for objects.
     HEARTH(MaterialDesignF.FIREPLACE),
     CLUSTER(MaterialDesignK.KUBERNETES),
     NETWORK(MaterialDesignI.IP_NETWORK),
@@ -64,7 +64,7 @@ public enum Icon {
     REMOVE_NODE(MaterialDesignS.SERVER_REMOVE),
     PRACTICE(MaterialDesignS.SCHOOL),
     PREFERENCES(MaterialDesignC.COG),
-    // Actions.
+    // Icons for actions.
     EXPAND(MaterialDesignC.CHEVRON_DOWN),
     COLLAPSE(MaterialDesignC.CHEVRON_UP),
     FIT(MaterialDesignF.FIT_TO_PAGE_OUTLINE),
@@ -93,7 +93,8 @@ public enum Icon {
     DARK(MaterialDesignW.WEATHER_NIGHT),
     LIGHT(MaterialDesignW.WHITE_BALANCE_SUNNY);
 
-    @SuppressWarnings("ImmutableEnumChecker") // Every Ikon here is an enum constant.
+    @SuppressWarnings(
+            "ImmutableEnumChecker") // Immutable in practice, because every Ikon used here is an enum constant.
     private final Ikon ikon;
 
     Icon(Ikon ikon) {

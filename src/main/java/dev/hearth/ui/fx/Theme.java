@@ -57,7 +57,7 @@ public enum Theme {
                         classes.stream().filter(name -> !name.equals(ROOT_CLASS) && !name.equals(DARK_CLASS)),
                         this == DARK ? Stream.of(ROOT_CLASS, DARK_CLASS) : Stream.of(ROOT_CLASS))
                 .toList();
-        // Use a single change, because each one restyles the whole window.
+        // Replace the style classes in a single change, because each change restyles the whole window.
         if (!newClasses.equals(classes)) {
             classes.setAll(newClasses);
         }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.ui.fx.Ticker;
+import dev.hearth.ui.fx.PeriodicFxTask;
 import java.time.Duration;
 import java.util.function.IntConsumer;
 
 /** Ticks five times a second while a step is running, unless the user prefers reduced motion. */
 final class GraphAnimation {
-    private final Ticker ticker;
+    private final PeriodicFxTask ticker;
     private int ticks;
     private boolean enabled = true;
 
@@ -17,7 +17,7 @@ final class GraphAnimation {
      * @param tick receives the number of ticks so far
      */
     GraphAnimation(IntConsumer tick) {
-        ticker = new Ticker(Duration.ofMillis(200), () -> tick.accept(++ticks));
+        ticker = new PeriodicFxTask(Duration.ofMillis(200), () -> tick.accept(++ticks));
     }
 
     void setEnabled(boolean value) {

@@ -10,7 +10,7 @@ public interface GraphLayout {
     /**
      * The graph to lay out, with sizes in pixels.
      *
-     * @param lanes the number of lanes, which run from top to bottom
+     * @param lanes the number of lanes, which are horizontal bands stacked from top to bottom
      * @param links links from lower to higher box indexes
      */
     record Input(int lanes, List<Box> boxes, List<Line> links) {
@@ -34,7 +34,10 @@ public interface GraphLayout {
     enum LineKind {
         HARD,
         RECOMMENDED,
-        /** A recommended order from one lane to a lower one. Such boxes may be stacked in one column. */
+        /**
+         * A recommended order between a box and one in a lower lane. Boxes linked in this way may be stacked in one
+         * column.
+         */
         SEQUENTIAL
     }
 

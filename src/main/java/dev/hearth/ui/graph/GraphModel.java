@@ -9,17 +9,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An immutable view of a plan for the graph and the step list: lanes, groups and non-redundant links. */
+/**
+ * An immutable view of a plan for the graph and the step list: lanes (one for the cluster and one per node), groups of
+ * steps, and the non-redundant dependencies between the groups.
+ */
 public final class GraphModel {
     /** The lane of steps that work on the cluster or the workstation. It is always the first lane. */
     public static final String CLUSTER_LANE = "cluster";
 
     private final List<String> lanes;
     private final List<StepGroup> groups;
-    private final List<GroupLink> links;
+    private final List<StepGroupLink> links;
     private final int[] groupOf;
 
-    private GraphModel(List<String> lanes, List<StepGroup> groups, List<GroupLink> links, int steps) {
+    private GraphModel(List<String> lanes, List<StepGroup> groups, List<StepGroupLink> links, int steps) {
         this.lanes = List.copyOf(lanes);
         this.groups = List.copyOf(groups);
         this.links = List.copyOf(links);
@@ -60,7 +63,7 @@ public final class GraphModel {
     }
 
     /** Returns the links sorted by target and then by source, without those implied by others. */
-    public List<GroupLink> links() {
+    public List<StepGroupLink> links() {
         return links;
     }
 
@@ -80,8 +83,10 @@ public final class GraphModel {
                         .toList());
     }
 
-    /** Classifies a link. It is sequential if nodes do the same work one after another. */
-    private GraphLayout.LineKind kind(GroupLink link) {
+    /**
+     * Returns the kind of line for a link. A link is sequential if it makes nodes do the same work one after another.
+     */
+    private GraphLayout.LineKind kind(StepGroupLink link) {
         StepGroup from = groups.get(link.from());
         StepGroup to = groups.get(link.to());
         boolean sequential = !link.isHard()
@@ -100,7 +105,7 @@ public final class GraphModel {
     /** Returns the indexes of all groups that this one depends on, directly or transitively. */
     public BitSet upstream(int group) {
         BitSet reached = new BitSet();
-        for (GroupLink link : links.reversed()) {
+        for (StepGroupLink link : links.reversed()) {
             if (link.to() == group || reached.get(link.to())) {
                 reached.set(link.from());
             }
@@ -111,7 +116,7 @@ public final class GraphModel {
     /** Returns the indexes of all groups that depend on this one, directly or transitively. */
     public BitSet downstream(int group) {
         BitSet reached = new BitSet();
-        for (GroupLink link : links) {
+        for (StepGroupLink link : links) {
             if (link.from() == group || reached.get(link.from())) {
                 reached.set(link.to());
             }

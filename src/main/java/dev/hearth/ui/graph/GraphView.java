@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.control.CachingVBox;
@@ -40,7 +40,7 @@ import javafx.scene.layout.VBox;
  * whole graph.
  */
 public final class GraphView extends StackPane {
-    /** In pixels. */
+    /** The width of the toolbar, in pixels. */
     private static final double TOOLBAR_WIDTH = 40;
 
     private static final PseudoClass DIM = PseudoClass.getPseudoClass("dim");
@@ -59,7 +59,7 @@ public final class GraphView extends StackPane {
     private final String[] stallCauses;
     private final BitSet expanded = new BitSet();
     private final List<StepGroupBox> boxes = new ArrayList<>();
-    private IntFunction<Message> evidence = step -> Message.EMPTY;
+    private IntFunction<LocalizableMessage> evidence = step -> LocalizableMessage.EMPTY;
     private final List<LinkLine> lines = new ArrayList<>();
     private Result layoutResult;
     private int selected = -1;
@@ -95,17 +95,21 @@ public final class GraphView extends StackPane {
                 .subscribe(reducedMotion -> setAnimationsEnabled(!reducedMotion));
     }
 
-    /** Sets the listener for the ordinal of the step that the user selects. {@link #select} does not notify it. */
+    /**
+     * Sets the listener that receives the ordinal (the index in the plan) of the step that the user selects.
+     * {@link #select} does not notify it.
+     */
     public void setOnSelected(IntConsumer listener) {
         selectionListener = listener;
     }
 
     /**
-     * Sets the source of evidence.
+     * Sets the source of the evidence shown for completed steps.
      *
-     * @param provider returns by ordinal why a step is complete, or an empty string while it is not
+     * @param provider given a step's ordinal, returns what shows that the step is complete, or an empty message while
+     *     it is not
      */
-    public void setEvidence(IntFunction<Message> provider) {
+    public void setEvidence(IntFunction<LocalizableMessage> provider) {
         evidence = provider;
     }
 
@@ -242,8 +246,8 @@ public final class GraphView extends StackPane {
     }
 
     /**
-     * Styles a node before its first frame. A window that has been closed in the meantime draws no frames and no longer
-     * has the theme's colours.
+     * Applies CSS to a node before its first frame, but only while the window is showing. A window that has been closed
+     * in the meantime draws no frames and no longer has the theme's colours.
      */
     private static void applyCssIfShowing(Node node) {
         if (node.getScene() != null
@@ -306,14 +310,15 @@ public final class GraphView extends StackPane {
     }
 
     /**
-     * Returns the evidence of the source group's last step that has any, since the earlier steps only lead up to it.
+     * Returns the evidence that a link's dependency is satisfied. It is taken from the last step of the source group
+     * that has evidence, because the earlier steps only prepare for that one.
      */
-    private Supplier<Message> evidence(GroupLink link) {
+    private Supplier<LocalizableMessage> evidence(StepGroupLink link) {
         return () -> model.groups().get(link.from()).steps().reversed().stream()
                 .map(evidence::apply)
                 .filter(message -> !message.isEmpty())
                 .findFirst()
-                .orElse(Message.EMPTY);
+                .orElse(LocalizableMessage.EMPTY);
     }
 
     private void updateLine(LinkLine line) {
@@ -347,7 +352,7 @@ public final class GraphView extends StackPane {
                     DIM, dimOthers && index != group && !upstream.get(index) && !downstream.get(index));
         }
         for (LinkLine line : lines) {
-            GroupLink link = line.link();
+            StepGroupLink link = line.link();
             boolean highlighted = link.from() == group
                     || link.to() == group
                     || (upstream.get(link.from()) && upstream.get(link.to()))
@@ -364,10 +369,10 @@ public final class GraphView extends StackPane {
 
     private void onKeyPressed(KeyEvent event) {
         switch (event.getCode()) {
-            case LEFT -> navigate(GraphNavigation.Direction.LEFT);
-            case RIGHT -> navigate(GraphNavigation.Direction.RIGHT);
-            case UP -> navigate(GraphNavigation.Direction.UP);
-            case DOWN -> navigate(GraphNavigation.Direction.DOWN);
+            case LEFT -> navigate(GraphKeyNavigation.Direction.LEFT);
+            case RIGHT -> navigate(GraphKeyNavigation.Direction.RIGHT);
+            case UP -> navigate(GraphKeyNavigation.Direction.UP);
+            case DOWN -> navigate(GraphKeyNavigation.Direction.DOWN);
             case SPACE, ENTER -> toggleExpanded(currentGroup());
             case PLUS, ADD, EQUALS -> viewport.zoom(1.2);
             case MINUS, SUBTRACT -> viewport.zoom(1 / 1.2);
@@ -383,17 +388,17 @@ public final class GraphView extends StackPane {
         return selected < 0 ? 0 : model.groupOf(selected).index();
     }
 
-    private void navigate(GraphNavigation.Direction direction) {
+    private void navigate(GraphKeyNavigation.Direction direction) {
         StepGroupBox currentBox = boxes.get(currentGroup());
-        int stepIndex =
-                currentBox.group().steps().indexOf(selected) + (direction == GraphNavigation.Direction.DOWN ? 1 : -1);
+        int stepIndex = currentBox.group().steps().indexOf(selected)
+                + (direction == GraphKeyNavigation.Direction.DOWN ? 1 : -1);
         if (currentBox.isExpanded()
-                && (direction == GraphNavigation.Direction.DOWN || direction == GraphNavigation.Direction.UP)
+                && (direction == GraphKeyNavigation.Direction.DOWN || direction == GraphKeyNavigation.Direction.UP)
                 && stepIndex >= 0
                 && stepIndex < currentBox.group().steps().size()) {
             selectByUser(currentBox.group().steps().get(stepIndex), currentBox);
         } else {
-            GraphNavigation.neighbour(layoutResult, currentGroup(), direction)
+            GraphKeyNavigation.neighbour(layoutResult, currentGroup(), direction)
                     .ifPresent(next -> selectByUser(boxes.get(next).mostRelevantStep(), boxes.get(next)));
         }
     }

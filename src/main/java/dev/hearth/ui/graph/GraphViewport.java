@@ -15,15 +15,16 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Affine;
 
 /**
- * A pannable and zoomable view of content that may be larger than it. It shows everything while the text stays
- * readable, and otherwise follows the revealed area, until the user zooms, pans or chooses to fit everything.
+ * A pannable and zoomable view of content that may be larger than the view. By default it shows all content if the text
+ * stays readable, and otherwise pans to the area last passed to {@link #reveal}. This ends when the user zooms, pans or
+ * chooses to fit everything.
  */
 final class GraphViewport extends Region {
     private static final double MIN_SCALE = 0.35;
     private static final double MAX_SCALE = 2;
     /**
-     * The smallest scale at which 13-pixel titles are still readable; states also have colours and icons. Three nodes
-     * fit into the smallest window at this scale.
+     * The smallest scale at which 13-pixel titles are still readable. Smaller status text need not be, because colours
+     * and icons also show the status. At this scale, the graph of three nodes fits into the smallest window.
      */
     private static final double READABLE = 0.56;
     /** Keeps small content from being enlarged to fill a large window. */

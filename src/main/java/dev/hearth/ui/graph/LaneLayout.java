@@ -2,13 +2,13 @@
 package dev.hearth.ui.graph;
 
 import dev.hearth.ui.graph.LineRoute.Level;
-import dev.hearth.ui.graph.RoutingChannel.Net;
+import dev.hearth.ui.graph.VerticalTrackAllocator.Net;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lays out boxes in columns by rank and in lanes from top to bottom, with orthogonal lines in the gaps. When only the
- * first lane has boxes left, it wraps below the others like a line of text.
+ * Lays out boxes in columns by dependency depth and in lanes from top to bottom, with orthogonal lines in the gaps.
+ * Where only the first lane has boxes left, that lane wraps below the others like a line of text.
  */
 public final class LaneLayout implements GraphLayout {
     /** The distance from the top of a box at which lines attach. Boxes are at least twice as high. */
@@ -20,15 +20,15 @@ public final class LaneLayout implements GraphLayout {
     private static final double LANE_GAP = 4;
     private static final double TRACK_SPACING = 8;
     private static final double MIN_CHANNEL_WIDTH = 30;
-    /** The space for an arrowhead between the last track and the next box. */
+    /** The space for an arrowhead between the last vertical line in a gap and the next box. */
     private static final double ARROW_SPACE = 14;
 
     @Override
     public Result layOut(Input input) {
-        BoxGrid grid = BoxGrid.of(input);
+        GraphBoxGrid grid = GraphBoxGrid.of(input);
         List<LineRoute> routes = LineRouter.route(input, grid);
         RowPositions positions = RowPositions.of(input, grid, routes);
-        List<RoutingChannel> channels = channels(input, grid, routes, positions);
+        List<VerticalTrackAllocator> channels = channels(input, grid, routes, positions);
         double[] widths = new double[grid.columnCount()];
         for (int box = 0; box < grid.boxCount(); box++) {
             widths[grid.column(box)] = Math.max(
@@ -65,11 +65,11 @@ public final class LaneLayout implements GraphLayout {
         return new Result(boxes, lanes, paths, width, lanes.getLast().bottom());
     }
 
-    private static List<RoutingChannel> channels(
-            Input input, BoxGrid grid, List<LineRoute> routes, RowPositions positions) {
-        List<RoutingChannel> channels = new ArrayList<>();
+    private static List<VerticalTrackAllocator> channels(
+            Input input, GraphBoxGrid grid, List<LineRoute> routes, RowPositions positions) {
+        List<VerticalTrackAllocator> channels = new ArrayList<>();
         for (int column = 0; column < grid.columnCount(); column++) {
-            channels.add(new RoutingChannel());
+            channels.add(new VerticalTrackAllocator());
         }
         for (int i = 0; i < routes.size(); i++) {
             LineRoute route = routes.get(i);
@@ -79,10 +79,10 @@ public final class LaneLayout implements GraphLayout {
                 channels.get(route.channels().get(c))
                         .add(
                                 net(input.links().get(i)),
-                                new RoutingChannel.End(
+                                new VerticalTrackAllocator.End(
                                         !entersRight,
                                         positions.yOf(route.levels().get(c))),
-                                new RoutingChannel.End(
+                                new VerticalTrackAllocator.End(
                                         exitsLeft, positions.yOf(route.levels().get(c + 1))));
             }
         }
@@ -94,7 +94,7 @@ public final class LaneLayout implements GraphLayout {
             LineRoute route,
             List<Area> boxes,
             RowPositions positions,
-            List<RoutingChannel> channels,
+            List<VerticalTrackAllocator> channels,
             double[] firstTracks) {
         if (route.levels().isEmpty()) {
             Area from = boxes.get(line.from());
@@ -130,7 +130,7 @@ public final class LaneLayout implements GraphLayout {
             this.rows = new double[rows + 1];
         }
 
-        static RowPositions of(Input input, BoxGrid grid, List<LineRoute> routes) {
+        static RowPositions of(Input input, GraphBoxGrid grid, List<LineRoute> routes) {
             double[] rowHeights = new double[grid.rowCount()];
             for (int box = 0; box < grid.boxCount(); box++) {
                 rowHeights[grid.row(box)] = Math.max(

@@ -10,10 +10,10 @@ import java.util.List;
 
 /**
  * Chooses the route of each line: straight if no box is in between, else along a free row of its target or source, else
- * through a corridor, which never contains boxes.
+ * through a corridor (the gap between two rows), which never contains boxes.
  */
 final class LineRouter {
-    /** The part of a level that a line occupies, measured in channels. */
+    /** The horizontal stretch that a line occupies at one height, from one gap between columns to another. */
     private record Segment(Level level, int firstChannel, int lastChannel, Line line) {
         boolean collidesWith(Segment other) {
             boolean mayShare = (line.from() == other.line.from() && line.kind() == other.line.kind())
@@ -26,15 +26,15 @@ final class LineRouter {
     }
 
     private final Input input;
-    private final BoxGrid grid;
+    private final GraphBoxGrid grid;
     private final List<Segment> segments = new ArrayList<>();
 
-    private LineRouter(Input input, BoxGrid grid) {
+    private LineRouter(Input input, GraphBoxGrid grid) {
         this.input = input;
         this.grid = grid;
     }
 
-    static List<LineRoute> route(Input input, BoxGrid grid) {
+    static List<LineRoute> route(Input input, GraphBoxGrid grid) {
         LineRouter router = new LineRouter(input, grid);
         LineRoute[] routes = new LineRoute[input.links().size()];
         for (boolean straight : new boolean[] {true, false}) {
@@ -54,7 +54,10 @@ final class LineRouter {
         return List.of(routes);
     }
 
-    /** Boxes in the same column are linked only sequentially, and then no box is between them. */
+    /**
+     * Returns whether both boxes are in the same column. Such boxes are linked only sequentially, and then no box is
+     * between them.
+     */
     private boolean leadsStraightDown(Line line) {
         return grid.leadsStraightDown(line);
     }
@@ -112,7 +115,7 @@ final class LineRouter {
                 List.of(firstChannel(line), lastChannel(line)));
     }
 
-    /** Returns the first free track in the corridor next to the target's row, on the side of the source. */
+    /** Returns the first free position for a line in the gap next to the target's row, on the side of the source. */
     private Level corridor(Line line, int left, int right) {
         int row = grid.row(line.to()) + (grid.row(line.from()) > grid.row(line.to()) ? 1 : 0);
         for (int track = 0; ; track++) {

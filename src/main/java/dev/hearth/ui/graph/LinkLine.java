@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.graph.GraphLayout.Point;
@@ -26,7 +26,7 @@ final class LinkLine extends Parent {
     private static final PseudoClass HIGHLIGHTED = PseudoClass.getPseudoClass("lit");
     private static final PseudoClass DIM = PseudoClass.getPseudoClass("dim");
 
-    private final GroupLink link;
+    private final StepGroupLink link;
     private final Path stroke;
     private final Polygon arrowhead;
 
@@ -35,7 +35,7 @@ final class LinkLine extends Parent {
      *
      * @param evidence supplies the evidence that the dependency is satisfied, or an empty string while it is not
      */
-    LinkLine(GroupLink link, List<Point> points, PlanLabels labels, Supplier<Message> evidence) {
+    LinkLine(StepGroupLink link, List<Point> points, PlanLabels labels, Supplier<LocalizableMessage> evidence) {
         this.link = link;
         setId("graph-link-" + link.from() + "-" + link.to());
         stroke = path(points);
@@ -105,7 +105,7 @@ final class LinkLine extends Parent {
                 corner.x() + (other.x() - corner.x()) * fraction, corner.y() + (other.y() - corner.y()) * fraction);
     }
 
-    GroupLink link() {
+    StepGroupLink link() {
         return link;
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.StepStatus;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Provides the display texts of a plan, such as titles and dependency reasons. Falls back to the plan's own strings if
- * there is no text.
+ * the text bundle has no entry.
  */
 public final class PlanLabels {
     private final Texts texts;
@@ -47,8 +47,8 @@ public final class PlanLabels {
     }
 
     /**
-     * Returns the title of a group. A part of a component is named after what it does if such a text exists; otherwise
-     * later parts are numbered.
+     * Returns the title of a group. If a component is split into several groups, each is named after what it does,
+     * provided that the text bundle has such a title. Otherwise the second and later groups are numbered.
      */
     public String group(StepGroup group) {
         String title = component(group.component());
@@ -101,7 +101,7 @@ public final class PlanLabels {
     }
 
     /** Returns the shortest form, for the box itself. It includes the step count only while the group is running. */
-    String shortLabel(GroupState state) {
+    String shortLabel(StepGroupState state) {
         String status = shortLabel(state.status());
         boolean showCounts = state.total() > 1 && state.status().isRunning();
         return showCounts
@@ -122,11 +122,11 @@ public final class PlanLabels {
         return Stream.concat(
                         Stream.of(stalledShort()),
                         Arrays.stream(StepStatus.values())
-                                .map(status -> shortLabel(new GroupState(status, steps, steps))))
+                                .map(status -> shortLabel(new StepGroupState(status, steps, steps))))
                 .toList();
     }
 
-    public String state(GroupState state) {
+    public String state(StepGroupState state) {
         String status = shortLabel(state.status());
         return state.total() == 1
                 ? status
@@ -156,11 +156,11 @@ public final class PlanLabels {
     }
 
     /**
-     * Returns the display text for a step's output.
+     * Returns the display text for a message from a step.
      *
-     * @param evidence evidence or a reason, as the step reported it
+     * @param evidence what the step found or why it has work to do, as the step reported it
      */
-    public String evidence(Message evidence) {
+    public String evidence(LocalizableMessage evidence) {
         return texts.get(evidence);
     }
 

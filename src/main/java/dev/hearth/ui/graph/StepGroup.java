@@ -9,9 +9,10 @@ import java.util.List;
  * @param index the zero-based position in {@link GraphModel#groups}, which is in topological order
  * @param component the name in the text key {@code component.*}
  * @param lane a node name or {@link GraphModel#CLUSTER_LANE}
- * @param part starts at 1, and is higher if other groups separate two parts of a component in the same lane
+ * @param part the number of this group among the groups of the same component and lane, starting at 1; a component is
+ *     split if other groups must run in between its steps
  * @param firstStepKey the first step's name in the text key {@code step.*}
- * @param steps the ordinals in the plan, ascending and never empty
+ * @param steps the indexes of the steps in the plan, ascending and never empty
  */
 public record StepGroup(int index, String component, String lane, int part, String firstStepKey, List<Integer> steps) {
     public StepGroup {

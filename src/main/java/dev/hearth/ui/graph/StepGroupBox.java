@@ -26,8 +26,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
  * Shows a group as a card with its title and state, and its steps when expanded. After construction, only
- * pseudo-classes and texts change. It measures and places its texts itself, because a graph has two dozen boxes and
- * takes a third longer to appear with labels and buttons.
+ * pseudo-classes and texts change. The box measures and places its texts itself, because a graph has two dozen boxes
+ * and would take a third longer to appear if they were built from labels and buttons.
  */
 final class StepGroupBox extends Region {
     /** An expanded box is wider, because step titles are longer than group titles. */
@@ -54,12 +54,12 @@ final class StepGroupBox extends Region {
     private final ToggleControl toggleButton;
     private final FontIcon statusIcon = StatusStyle.createIcon(StepStatus.WAITING);
     private final List<StepStatus> statuses = new ArrayList<>();
-    /** Empty while the box is collapsed. */
+    /** One label per step. Empty while the box is collapsed. */
     private final List<Label> rows = new ArrayList<>();
     /** The titles of the problems that appear to stall steps, by step ordinal. */
     private final SortedMap<Integer, String> stallCauses = new TreeMap<>();
 
-    private GroupState groupState;
+    private StepGroupState groupState;
 
     StepGroupBox(StepGroup group, Plan plan, PlanLabels labels, boolean expanded) {
         this.group = group;
@@ -88,7 +88,7 @@ final class StepGroupBox extends Region {
             }
         }
         getChildren().addAll(rows);
-        groupState = GroupState.of(statuses);
+        groupState = StepGroupState.of(statuses);
         refresh();
     }
 
@@ -174,7 +174,7 @@ final class StepGroupBox extends Region {
         return expanded;
     }
 
-    GroupState state() {
+    StepGroupState state() {
         return groupState;
     }
 
@@ -228,7 +228,7 @@ final class StepGroupBox extends Region {
         if (expanded) {
             updateStep(rows.get(index), status, !stallCause.isEmpty());
         }
-        groupState = GroupState.of(statuses);
+        groupState = StepGroupState.of(statuses);
         refresh();
     }
 

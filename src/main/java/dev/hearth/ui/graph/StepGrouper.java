@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Groups steps so that the groups have no cyclic dependencies. A step joins the latest group of its component and lane,
- * unless that would create a cycle, in which case a new part begins.
+ * unless that would create a cycle, in which case it starts a new group.
  */
 final class StepGrouper {
     private record Key(String component, String lane) {}
@@ -126,7 +126,7 @@ final class StepGrouper {
     /**
      * Returns one link for each pair of groups with an edge between their steps, sorted by target and then by source.
      */
-    List<GroupLink> links() {
+    List<StepGroupLink> links() {
         record Pair(int to, int from) {}
 
         Map<Pair, List<Edge>> between =
@@ -140,12 +140,12 @@ final class StepGrouper {
                 }
             }
         }
-        List<GroupLink> links = new ArrayList<>();
+        List<StepGroupLink> links = new ArrayList<>();
         between.forEach((pair, edges) -> {
             Set<String> reasons = new LinkedHashSet<>();
             edges.forEach(edge -> reasons.add(edge.reasonKey()));
             boolean hard = edges.stream().anyMatch(edge -> edge.strength() == Edge.Strength.HARD);
-            links.add(new GroupLink(
+            links.add(new StepGroupLink(
                     pair.from(), pair.to(), hard ? Edge.Strength.HARD : Edge.Strength.GUIDANCE, List.copyOf(reasons)));
         });
         return links;

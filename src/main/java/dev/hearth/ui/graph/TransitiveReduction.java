@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Removes links that are implied by others. In a parallel run, where recommended edges are not enforced, a hard link is
- * removed only if hard links imply it.
+ * Removes links that are implied by others. A parallel run enforces only hard (required) dependencies and not
+ * recommended ones, so there a hard link is removed only if other hard links imply it.
  */
 final class TransitiveReduction {
     private TransitiveReduction() {}
@@ -18,12 +18,12 @@ final class TransitiveReduction {
      * @param links links from lower to higher indexes
      * @param recommendedEnforced whether recommended edges delay steps as hard edges do
      */
-    static List<GroupLink> of(List<GroupLink> links, boolean recommendedEnforced) {
-        int size = links.stream().mapToInt(GroupLink::to).max().orElse(-1) + 1;
+    static List<StepGroupLink> of(List<StepGroupLink> links, boolean recommendedEnforced) {
+        int size = links.stream().mapToInt(StepGroupLink::to).max().orElse(-1) + 1;
         BitSet[] all = descendants(links, size);
-        BitSet[] hard = descendants(links.stream().filter(GroupLink::isHard).toList(), size);
-        List<GroupLink> kept = new ArrayList<>();
-        for (GroupLink link : links) {
+        BitSet[] hard = descendants(links.stream().filter(StepGroupLink::isHard).toList(), size);
+        List<StepGroupLink> kept = new ArrayList<>();
+        for (StepGroupLink link : links) {
             boolean strict = link.isHard() && !recommendedEnforced;
             BitSet[] reach = strict ? hard : all;
             boolean implied = links.stream()
@@ -38,7 +38,7 @@ final class TransitiveReduction {
         return kept;
     }
 
-    private static BitSet[] descendants(List<GroupLink> links, int size) {
+    private static BitSet[] descendants(List<StepGroupLink> links, int size) {
         BitSet[] reach = new BitSet[size];
         for (int i = size - 1; i >= 0; i--) {
             int from = i;

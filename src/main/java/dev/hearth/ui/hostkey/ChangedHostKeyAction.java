@@ -23,19 +23,19 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 
 /**
- * Recovers from a changed SSH host key. It provides a button that compares the old and the new key, and continues once
- * the new key is trusted. Use only on the FX thread.
+ * Lets the user recover from a changed SSH host key. It provides a button that opens a dialog with the old and the new
+ * key, and continues the interrupted work once the new key is trusted. Use only on the FX thread.
  */
 public final class ChangedHostKeyAction {
     private final PageContext context;
-    private final HostKeyCheck hostKeyCheck;
+    private final HostKeyConfirmation hostKeyCheck;
     private final ObjectProperty<Optional<BackgroundTask>> currentTask = new SimpleObjectProperty<>(Optional.empty());
     private final ObservableValue<Boolean> busyShown =
             DelayedBusyIndicator.visibility(currentTask.map(Optional::isPresent));
 
     public ChangedHostKeyAction(PageContext context, RemoteHosts remoteHosts) {
         this.context = context;
-        this.hostKeyCheck = new HostKeyCheck(remoteHosts, "host-key");
+        this.hostKeyCheck = new HostKeyConfirmation(remoteHosts, "host-key");
     }
 
     /** Returns the current prompt, for {@link HostKeyDialog#install}. */

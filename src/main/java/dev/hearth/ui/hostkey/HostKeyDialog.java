@@ -43,7 +43,7 @@ public final class HostKeyDialog {
                 overlay::hide));
     }
 
-    /** Creates the dialog for new keys. The safe answer has the focus. */
+    /** Creates the dialog for new keys. The button that refuses them has the initial focus. */
     private ModalDialog newKeysDialog(HostKeyPrompt prompt) {
         VBox keys = new CachingVBox(10);
         prompt.keys().forEach(key -> keys.getChildren().add(row(key)));

@@ -34,7 +34,7 @@ public final class MembersCard extends CachingVBox {
     public MembersCard(
             String idPrefix,
             List<ClusterMember> fallback,
-            ObservableValue<Optional<MemberWatch.State>> source,
+            ObservableValue<Optional<ClusterNodeWatch.State>> source,
             Texts texts) {
         this.texts = texts;
         MembersTable table = new MembersTable(idPrefix + "-members", fallback, texts);
@@ -47,7 +47,7 @@ public final class MembersCard extends CachingVBox {
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
         subscription = source.subscribe(state -> {
-            table.setMembers(state.map(MemberWatch.State::members).orElse(fallback));
+            table.setMembers(state.map(ClusterNodeWatch.State::members).orElse(fallback));
             statusLabel.setText(state.map(this::statusText)
                     .orElseGet(() -> fallback.isEmpty() ? "" : texts.get("members.live.not")));
             statusLabel.setGraphic(
@@ -65,7 +65,7 @@ public final class MembersCard extends CachingVBox {
         subscription.unsubscribe();
     }
 
-    private String statusText(MemberWatch.State state) {
+    private String statusText(ClusterNodeWatch.State state) {
         return state.needsSecret()
                 ? texts.get("members.live.withheld")
                 : state.unreachableSince()

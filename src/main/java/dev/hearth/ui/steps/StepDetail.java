@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 /**
  * Everything known about a step, as display text.
  *
- * @param target the node, or the cluster and this computer
- * @param slow whether it is taking longer than expected
+ * @param target the step's node, or the label for steps on the cluster and this computer
+ * @param slow whether the step is taking longer than expected
  * @param facts non-empty facts, in display order
- * @param stallCause the problem that appears to stall it
- * @param problem the reason why it failed
+ * @param stallCause the problem that appears to stall the step
+ * @param problem the reason why the step failed
  */
 public record StepDetail(
         int ordinal,

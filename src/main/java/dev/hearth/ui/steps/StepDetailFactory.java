@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.steps;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -41,7 +41,8 @@ public final class StepDetailFactory {
     /**
      * Creates the factory.
      *
-     * @param liveLockHolder the latest information about another Hearth whose lock appeared stale during the run
+     * @param liveLockHolder if the run failed on a cluster lock that seemed stale and its holder has since turned out
+     *     to be running, the problem that says so
      */
     public StepDetailFactory(Plan plan, PlanLabels labels, Optional<Problem> liveLockHolder) {
         this.plan = plan;
@@ -52,9 +53,10 @@ public final class StepDetailFactory {
     /**
      * Describes a step.
      *
-     * @param evidence returns a step's evidence by ordinal, or an empty string while it is not complete
+     * @param evidence given a step's index in the plan, returns what shows that the step is complete, or an empty
+     *     message while it is not
      */
-    public StepDetail create(StepState state, int ordinal, Instant now, IntFunction<Message> evidence) {
+    public StepDetail create(StepState state, int ordinal, Instant now, IntFunction<LocalizableMessage> evidence) {
         StepInfo info = plan.info(ordinal);
         List<Fact> facts = new ArrayList<>();
         add(facts, "wait", activity(info, state, now), false);
@@ -153,14 +155,17 @@ public final class StepDetailFactory {
                 : labels.texts().get("run.now.more", Map.of("now", text, "more", Integer.toString(running.length - 1)));
     }
 
-    /** Describes the outcome of a run, or the external problem that stopped it. */
+    /** Describes the outcome of a run, or the problem that stopped the run as a whole rather than one of its steps. */
     public String describeOutcome(RunState run) {
         return run.problem()
                 .map(problem -> ProblemText.of(problem, labels.texts()).found())
                 .orElseGet(() -> counts(run) + rejoinWarning(run));
     }
 
-    /** Returns a warning that a removed node will rejoin by itself if it could not be reached. */
+    /**
+     * Returns a warning if a removed node could not be reached: k3s is still installed there, so the node will rejoin
+     * by itself.
+     */
     private String rejoinWarning(RunState run) {
         return IntStream.range(0, plan.size())
                 .mapToObj(ordinal -> run.step(ordinal)
@@ -225,9 +230,9 @@ public final class StepDetailFactory {
         return labels.change(change);
     }
 
-    private String edge(Edge edge, IntFunction<Message> evidence) {
-        Message edgeEvidence =
-                plan.ordinal(edge.dependency()).map(evidence::apply).orElse(Message.EMPTY);
+    private String edge(Edge edge, IntFunction<LocalizableMessage> evidence) {
+        LocalizableMessage edgeEvidence =
+                plan.ordinal(edge.dependency()).map(evidence::apply).orElse(LocalizableMessage.EMPTY);
         String dependency = plan.ordinal(edge.dependency())
                 .map(ordinal -> labels.stepInLane(plan.info(ordinal)))
                 .orElse(edge.dependency().value());

@@ -117,7 +117,10 @@ public final class StepDetailPane extends UncachedScrollPane {
         }
     }
 
-    /** Creates a low-key card, because the stall may be temporary and the run keeps waiting. */
+    /**
+     * Creates the card for a stalled step. It is styled less prominently than a failure, because the stall may be
+     * temporary and the run keeps waiting.
+     */
     private Node stallCard(ProblemText cause) {
         Label title = label(cause.title(), "h-strong");
         title.setGraphic(Icon.WARNING.create("h-warn"));

@@ -8,10 +8,10 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.graph.GraphModel;
-import dev.hearth.ui.graph.GroupState;
 import dev.hearth.ui.graph.PlanLabels;
 import dev.hearth.ui.graph.StatusStyle;
 import dev.hearth.ui.graph.StepGroup;
+import dev.hearth.ui.graph.StepGroupState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -155,7 +155,7 @@ public final class StepList extends TreeView<StepList.Item> {
         int step = value.step();
         if (step < 0) {
             StepGroup group = value.group();
-            GroupState state = GroupState.of(group.steps().stream()
+            StepGroupState state = StepGroupState.of(group.steps().stream()
                     .map(each -> states.apply(each).status())
                     .toList());
             return new Row(

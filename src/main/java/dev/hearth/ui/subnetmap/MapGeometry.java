@@ -15,7 +15,7 @@ record MapGeometry(MapViewport viewport, double left, double top, double pitch) 
     private static final double TOP_MARGIN = 4;
     private static final double SHORT_LABEL_WIDTH = 36;
     private static final double LONG_LABEL_WIDTH = 64;
-    /** The pitches from which cells are separated by a narrow and by a wide gap. */
+    /** The smallest cell pitches at which cells are separated by a narrow gap and by a wide gap. */
     private static final double MIN_PITCH_FOR_GAP = 4;
 
     private static final double MIN_PITCH_FOR_WIDE_GAP = 12;

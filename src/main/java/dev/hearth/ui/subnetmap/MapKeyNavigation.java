@@ -32,7 +32,10 @@ final class MapKeyNavigation {
         };
     }
 
-    /** With Shift, the key moves a range, and Control has a different meaning. */
+    /**
+     * Returns whether Control extends the movement to the whole subnet. It does not while Shift is held, because
+     * Control+Shift resizes a range.
+     */
     private static boolean targetsWholeSubnet(KeyEvent key) {
         return key.isShortcutDown() && !key.isShiftDown();
     }

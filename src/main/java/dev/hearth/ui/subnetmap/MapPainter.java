@@ -65,7 +65,9 @@ final class MapPainter {
         paintRowLabels();
     }
 
-    /** Paints a dot in each responding cell, below its number or centred if it has none. */
+    /**
+     * Paints a dot in each cell whose address responded to the scan, below the cell's number or centred if it has none.
+     */
     void paintResponding(List<Integer> cells) {
         for (int index : cells) {
             if (geometry.viewport().contains(index)) {

@@ -5,7 +5,7 @@ import dev.hearth.domain.network.AddressMap;
 import java.util.function.Function;
 import javafx.scene.paint.Color;
 
-/** Resolves the map's colours in the current theme, and selects the colour of a run of addresses. */
+/** Resolves the map's colours in the current theme, and selects the colour of a segment of consecutive addresses. */
 record MapPalette(Function<MapColourRole, Color> resolver) {
     static MapColourRole roleOf(AddressMap.Segment run) {
         return run.owner().map(owner -> MapColourRole.of(owner.kind())).orElse(MapColourRole.FREE);

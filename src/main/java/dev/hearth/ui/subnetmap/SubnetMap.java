@@ -54,8 +54,11 @@ public final class SubnetMap extends Region {
     private final ReadOnlyStringWrapper description = new ReadOnlyStringWrapper("");
     private final ReadOnlyObjectWrapper<ZoomState> zoom = new ReadOnlyObjectWrapper<>(ZoomState.NONE);
     private Optional<State> state = Optional.empty();
-    private Optional<DraggedClaim> dragged = Optional.empty();
-    /** Present during a keyboard drag, until Shift is released. The value is whether an end is being moved. */
+    private Optional<DraggedAddressRange> dragged = Optional.empty();
+    /**
+     * Present during a keyboard drag, until Shift is released. The value is true if one end of the range is being
+     * moved, and false if the whole range is.
+     */
     private Optional<Boolean> keyboardResize = Optional.empty();
 
     private BiConsumer<AddressOwner, AddressRange> moveListener = (owner, range) -> {};
@@ -68,8 +71,8 @@ public final class SubnetMap extends Region {
     /**
      * The displayed data.
      *
-     * @param runs the runs of the map, cached because they are painted repeatedly
-     * @param responding the cells whose address responded
+     * @param runs the map's segments of consecutive similar addresses, cached because they are painted repeatedly
+     * @param responding the cells whose address responded to the scan
      */
     private record State(
             AddressClaims claims,
@@ -130,7 +133,7 @@ public final class SubnetMap extends Region {
         });
         focusedProperty().addListener((observable, oldValue, newValue) -> {
             if (keyboardResize.isPresent()) {
-                // Without the focus, the release of Shift would be missed.
+                // End the keyboard drag, because without the focus the release of Shift would be missed.
                 drop();
             }
             paintCursor();
@@ -153,9 +156,10 @@ public final class SubnetMap extends Region {
     }
 
     /**
-     * Shows the claims of a subnet. The map is blank if the subnet is invalid (empty claims) or too large to draw.
+     * Shows the planned address ranges of a subnet. The map is blank if the subnet is invalid ({@code claims} is empty)
+     * or too large to draw.
      *
-     * @param respondingAddresses the addresses that responded
+     * @param respondingAddresses the addresses that responded to the scan
      */
     public void show(Optional<AddressClaims> claims, Set<Ipv4> respondingAddresses) {
         Optional<State> previous = state;
@@ -292,12 +296,12 @@ public final class SubnetMap extends Region {
         event.consume();
     }
 
-    private Optional<DraggedClaim> grab(int cell, boolean allowResize) {
-        return state.flatMap(current -> DraggedClaim.grab(current.map(), current.claims(), cell, allowResize));
+    private Optional<DraggedAddressRange> grab(int cell, boolean allowResize) {
+        return state.flatMap(current -> DraggedAddressRange.grab(current.map(), current.claims(), cell, allowResize));
     }
 
-    private Optional<DraggedClaim> grabForResize(int cell) {
-        return state.flatMap(current -> DraggedClaim.grabForResize(current.map(), current.claims(), cell));
+    private Optional<DraggedAddressRange> grabForResize(int cell) {
+        return state.flatMap(current -> DraggedAddressRange.grabForResize(current.map(), current.claims(), cell));
     }
 
     private void onDragged(MouseEvent event) {

@@ -13,7 +13,7 @@ import javafx.stage.Window;
 
 /**
  * Stops the caret from blinking when the user is idle, as GTK does (gtk-cursor-blink-timeout, 10 s). JavaFX draws sixty
- * frames a second for it, which takes 8 % of a core. The next key press restarts it.
+ * frames a second for a blinking caret, which takes 8 % of a core. The next key press restarts the blinking.
  */
 final class CaretBlinkTimeout {
     static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -7,8 +7,8 @@ import javafx.scene.Scene;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until two frames have been drawn in which something is visible, at which point the user can see it. Use only on
- * the FX thread.
+ * Waits until two frames have been drawn in which some content is visible, at which point the user can see that
+ * content. Use only on the FX thread.
  */
 final class FrameWaiter extends AnimationTimer {
     /**

@@ -5,7 +5,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
-import dev.hearth.ui.page.run.FrameBatchRelay;
+import dev.hearth.ui.page.run.PerFrameBatchDispatcher;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Objects;
@@ -46,7 +46,7 @@ public final class HearthApplication extends Application {
     public static void open(AdaptersFactory factory, Consumer<MainWindow> onStart) throws ProblemException {
         adaptersFactory = factory;
         startupAction = onStart;
-        RenderPipeline.configure();
+        RenderPipelineSelector.configure();
         try {
             Application.launch(HearthApplication.class);
         } catch (RuntimeException | LinkageError e) {
@@ -65,7 +65,7 @@ public final class HearthApplication extends Application {
                 background,
                 new ExecutorDelayScheduler(scheduler),
                 InstantSource.system(),
-                new FrameBatchRelay(),
+                new PerFrameBatchDispatcher(),
                 new NativeDesktopIntegration(getHostServices(), stage, factory.desktop()));
         MainWindow mainWindow = new MainWindow(factory, environment, Theme.ofSystem(), WIDTH, HEIGHT);
         window = mainWindow;
@@ -85,7 +85,10 @@ public final class HearthApplication extends Application {
         startupAction.accept(mainWindow);
     }
 
-    /** Starts saving after the window has closed. The caller of {@link #open} waits for that, not the FX thread. */
+    /**
+     * Starts saving after the window has closed. The caller of {@link #open} waits for the save to finish, so the FX
+     * thread does not have to.
+     */
     @Override
     public void stop() {
         scheduler.shutdownNow();

@@ -5,7 +5,7 @@ import dev.hearth.application.Adapters;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.UserPreferences;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.fx.IncrementalWork;
+import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.preferences.PreferencesDialog;
 import dev.hearth.ui.preferences.PreferencesViewModel;
@@ -20,8 +20,8 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 
 /**
- * The content and theme of the main window. It shows the real session, or a Practice session in its place. Use only on
- * the FX thread.
+ * The content and theme of the main window. It shows the real session, or in its place a Practice session, which works
+ * on a simulated homelab. Use only on the FX thread.
  */
 public final class MainWindow implements WindowActions {
     private final AdaptersFactory adaptersFactory;
@@ -38,7 +38,7 @@ public final class MainWindow implements WindowActions {
     /** Whether a Practice homelab is being created in the background. */
     private boolean creatingHomelab;
 
-    private final IncrementalWork practiceStartup = new IncrementalWork();
+    private final ChunkedFxWork practiceStartup = new ChunkedFxWork();
 
     /**
      * Opens the real session.
@@ -162,7 +162,10 @@ public final class MainWindow implements WindowActions {
         });
     }
 
-    /** Leaves the current session. A running Practice run is cancelled, since there is nothing to lose. */
+    /**
+     * Leaves the current session. A run in progress in Practice mode is cancelled without asking, because nothing of it
+     * is kept.
+     */
     private void leaveSession(Runnable callback) {
         WizardSession leaving = session;
         if (leaving == realSession) {
@@ -173,7 +176,7 @@ public final class MainWindow implements WindowActions {
                 // Leave only once if the user pressed twice.
                 if (session == leaving) {
                     callback.run();
-                    // Join in the background, so that failures are reported.
+                    // Wait for the session to close on a background thread, so that a failure is reported.
                     environment.background().execute(leaving.close()::join);
                 }
             });
@@ -192,7 +195,7 @@ public final class MainWindow implements WindowActions {
     }
 
     /**
-     * Handles another launch of Hearth: brings the window to the front, and opens the plan file if nothing else is
+     * Handles another launch of Hearth: brings the window to the front, and opens the plan file if no other cluster is
      * open.
      *
      * @return false if that launch needs its own window
@@ -212,7 +215,10 @@ public final class MainWindow implements WindowActions {
         return true;
     }
 
-    /** Shows one dialog at a time. A fault that occurs while the dialog is open is still written to a report. */
+    /**
+     * Shows a problem in a dialog, one at a time. An internal error that occurs while the dialog is open is still
+     * written to an error report.
+     */
     @Override
     public void showProblem(Problem problem) {
         if (scene.lookup("#problem-dialog") == null) {

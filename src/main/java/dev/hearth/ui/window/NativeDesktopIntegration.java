@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.window;
 
-import dev.hearth.port.DesktopSession;
-import dev.hearth.port.DesktopSession.SleepInhibition;
+import dev.hearth.port.SleepAndNotificationService;
+import dev.hearth.port.SleepAndNotificationService.SleepInhibition;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.io.File;
@@ -14,7 +14,7 @@ import javafx.stage.FileChooser;
 import javafx.stage.Stage;
 
 /** The integration with the desktop environment that the window runs in. */
-record NativeDesktopIntegration(HostServices services, Stage owner, DesktopSession session)
+record NativeDesktopIntegration(HostServices services, Stage owner, SleepAndNotificationService session)
         implements DesktopIntegration {
     @Override
     public void browse(String url) {

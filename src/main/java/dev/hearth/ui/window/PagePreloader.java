@@ -14,7 +14,7 @@ import javafx.scene.input.MouseEvent;
  */
 final class PagePreloader {
     private static final Duration START_DELAY = Duration.ofMillis(1200);
-    /** Gives the window time to respond to input. */
+    /** The pause between two pieces of preloading work, which gives the window time to respond to input. */
     private static final Duration PAUSE_BETWEEN_CHUNKS = Duration.ofMillis(30);
 
     private final WizardView view;

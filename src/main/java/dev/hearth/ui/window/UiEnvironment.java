@@ -3,7 +3,7 @@ package dev.hearth.ui.window;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.Autosave;
-import dev.hearth.ui.page.run.BatchRelay;
+import dev.hearth.ui.page.run.FxThreadBatchDispatcher;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -23,5 +23,5 @@ public record UiEnvironment(
         Executor background,
         Autosave.DelayScheduler scheduler,
         InstantSource clock,
-        BatchRelay relay,
+        FxThreadBatchDispatcher relay,
         DesktopIntegration desktop) {}

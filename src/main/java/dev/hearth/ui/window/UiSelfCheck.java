@@ -92,7 +92,7 @@ public final class UiSelfCheck {
             return true;
         });
         if (!open.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException("there is no homelab");
+            throw new IllegalStateException("Timed out waiting for Practice mode to start");
         }
     }
 

@@ -9,7 +9,7 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.page.certificates.CertificatesViewModel;
-import dev.hearth.ui.page.cluster.ClusterMonitoring;
+import dev.hearth.ui.page.cluster.ClusterMonitoringDependencies;
 import dev.hearth.ui.page.cluster.ClusterViewModel;
 import dev.hearth.ui.page.cluster.MaintenanceUseCases;
 import dev.hearth.ui.page.cluster.MaintenanceViewModel;
@@ -24,10 +24,10 @@ import dev.hearth.ui.page.recovery.RecoveryKitImportViewModel;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
 import dev.hearth.ui.page.review.ExportViewModel;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.page.run.BatchRelay;
 import dev.hearth.ui.page.run.FailureDiagnosisViewModel;
-import dev.hearth.ui.page.run.LockTakeover;
+import dev.hearth.ui.page.run.FxThreadBatchDispatcher;
 import dev.hearth.ui.page.run.RunViewModel;
+import dev.hearth.ui.page.run.StaleLockTakeover;
 import dev.hearth.ui.page.summary.SummaryViewModel;
 import dev.hearth.ui.page.welcome.WelcomeViewModel;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -87,12 +87,12 @@ public final class ViewModelFactory {
         return new ExportViewModel(context, useCases.exportScript(), adapters.planFiles());
     }
 
-    public RunViewModel run(DraftModel draft, Texts texts, InstantSource clock, BatchRelay relay) {
+    public RunViewModel run(DraftModel draft, Texts texts, InstantSource clock, FxThreadBatchDispatcher relay) {
         return new RunViewModel(useCases.runPlan(), draft, texts, clock, relay, adapters.secrets());
     }
 
-    public LockTakeover lockTakeover(RunViewModel run, Executor ui, Executor background) {
-        return new LockTakeover(run, useCases.runPlan(), ui, background);
+    public StaleLockTakeover lockTakeover(RunViewModel run, Executor ui, Executor background) {
+        return new StaleLockTakeover(run, useCases.runPlan(), ui, background);
     }
 
     public FailureDiagnosisViewModel failureDiagnosis(
@@ -120,7 +120,7 @@ public final class ViewModelFactory {
                 context,
                 delay,
                 random,
-                new ClusterMonitoring(
+                new ClusterMonitoringDependencies(
                         useCases.buildCluster(),
                         useCases.runPlan(),
                         useCases.checkHealth(),

@@ -12,9 +12,9 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.clusterimport.ClusterImport;
 import dev.hearth.ui.clusterimport.ClusterImportDialog;
-import dev.hearth.ui.clusterimport.ImportView;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow;
+import dev.hearth.ui.clusterimport.ImportMethodView;
 import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
@@ -180,8 +180,8 @@ public final class WizardSession {
                 problem -> saved.set(new SaveStatus(problem)));
         keychainSync = new KeychainSync(
                 adapters.keychain(), adapters.secrets(), draft, autosave, environment.ui(), environment.background());
-        // Return the run's memory to the operating system. A collector without background threads does that only on
-        // request.
+        // Request a garbage collection after a run, to return its memory to the operating system. A collector without
+        // background threads does that only on request.
         draft.lastRunProperty()
                 .addListener((observable, oldValue, newValue) ->
                         environment.background().execute(System::gc));
@@ -256,7 +256,10 @@ public final class WizardSession {
         return AddNodeDialog.open(addNode, desktop, maintenance::cancel);
     }
 
-    /** Returns the add-node cleanup to run when the Run page or the window is left. */
+    /**
+     * Returns and clears the action that removes a node from the plan if adding it was abandoned. The action is run
+     * when the Run page or the window is left. During a run, an empty action is returned and the cleanup stays pending.
+     */
     private Runnable takeAddNodeCleanup() {
         Runnable cleanup = run.isRunning() ? () -> {} : addNodeCleanup;
         addNodeCleanup = run.isRunning() ? addNodeCleanup : () -> {};
@@ -293,8 +296,8 @@ public final class WizardSession {
      * @param provideSecrets stores the secrets that were entered during the import
      */
     private ModalDialog connectImportDialog(
-            ClusterImport clusterImport,
-            ImportView importView,
+            ClusterImportWorkflow clusterImport,
+            ImportMethodView importView,
             Texts texts,
             WelcomeViewModel welcome,
             Consumer<ClusterDraft> provideSecrets) {
@@ -351,7 +354,7 @@ public final class WizardSession {
      * @return whether the new cluster was opened
      */
     private boolean open(WelcomeViewModel.Opening opening, Runnable provideSecrets) {
-        // Any other problem would block opening a cluster permanently.
+        // Only an unwritable store blocks opening another cluster. Any other save problem would block it permanently.
         Optional<Problem> unsaved = autosave.flush().filter(problem -> problem.code() == ProblemCode.STORE_UNWRITABLE);
         welcome.setBlocker(unsaved);
         if (unsaved.isPresent()) {
@@ -366,7 +369,7 @@ public final class WizardSession {
         }
         autosave.open(opening.draft(), opening.stored());
         keychainSync.onClusterOpened(opening.stage() == BuildStage.BUILT);
-        // At this point the previous cluster's keychain secrets have been dropped.
+        // Store the new secrets only now, after the previous cluster's keychain secrets have been dropped.
         provideSecrets.run();
         if (opening.stage() == BuildStage.BUILT && draft.spec().isPresent()) {
             wizard.reopen(

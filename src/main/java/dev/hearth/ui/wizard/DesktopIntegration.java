@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.port.DesktopSession.SleepInhibition;
+import dev.hearth.port.SleepAndNotificationService.SleepInhibition;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -23,7 +23,7 @@ final class FooterView extends HBox {
     private final Texts texts;
     private final ProgressBar progress = new ProgressBar(0);
     private final Label position = Labels.singleLine("", "h-muted");
-    private final ProblemMenu problems;
+    private final PageProblemsMenuButton problems;
     private final Button back;
     private final Button next;
 
@@ -34,7 +34,7 @@ final class FooterView extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         progress.setId("wizard-progress");
         progress.getStyleClass().add(Styles.SMALL);
-        problems = new ProblemMenu(texts, model::navigateTo);
+        problems = new PageProblemsMenuButton(texts, model::navigateTo);
         back = Buttons.of("back", Icon.BACK, texts.get("footer.back"), model::back);
         next = Buttons.of("next", Icon.NEXT, texts.get("footer.next"), model::next, Styles.ACCENT);
         next.setContentDisplay(ContentDisplay.RIGHT);
@@ -68,8 +68,8 @@ final class FooterView extends HBox {
         String primary = page.primaryText().getValue();
         next.setText(primary.isEmpty() ? texts.get("footer.next") : primary);
         Buttons.withHelp(next, current == PageId.REVIEW ? texts.get("help.build") : "");
-        // Enter in a field goes to the next page. From Review onwards it would start the build or leave the page when
-        // the user only meant to search.
+        // Enter in a field goes to the next page only before the Review page. From Review onwards, it would start the
+        // build or leave the page when the user only meant to search.
         next.setDefaultButton(current.compareTo(PageId.REVIEW) < 0);
         next.setVisible(!primary.equals(PageModel.HIDDEN));
         next.setManaged(next.isVisible());

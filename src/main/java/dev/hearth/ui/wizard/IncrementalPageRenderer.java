@@ -15,9 +15,9 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /**
- * Styles and lays out a hidden page in chunks, because doing it all at once would block the FX thread noticeably. A
- * placeholder stands in for each detached chunk. If the page rearranges its children in the meantime, its arrangement
- * wins.
+ * Styles and lays out a hidden page in chunks (small subtrees of controls), because doing it all at once would block
+ * the FX thread noticeably. Chunks are detached until their turn, and a placeholder stands in for each. If the page
+ * rearranges its children in the meantime, the page's arrangement is kept.
  */
 final class IncrementalPageRenderer {
     /**
@@ -122,7 +122,8 @@ final class IncrementalPageRenderer {
     private static Optional<List<Node>> replaceableChildren(Node node) {
         return switch (node) {
             case Pane pane -> Optional.of(pane.getChildren());
-            // A split pane that has been rendered would move its dividers.
+            // Replace the items of a split pane only before it is first rendered, because afterwards that would move
+            // its dividers.
             case SplitPane split when split.getSkin() == null -> Optional.of(split.getItems());
             default -> Optional.empty();
         };

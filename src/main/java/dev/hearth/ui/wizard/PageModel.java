@@ -33,8 +33,8 @@ public interface PageModel {
     }
 
     /**
-     * Returns the part of the draft that this page depends on but does not edit. The page becomes stale when it
-     * changes.
+     * Returns the values of the draft that this page depends on but does not edit. The page is marked as stale when
+     * they change.
      */
     default Object upstreamInputs(ClusterDraft draft) {
         return "";

@@ -4,7 +4,7 @@ package dev.hearth.ui.wizard;
 import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +18,8 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
 /**
- * Tracks the user's progress through a Practice scenario: a fault is injected, Hearth reports it, the fault is cleared,
- * and the user continues. Use only on the FX thread.
+ * Tracks the user's progress through a scenario in Practice mode, which runs on a simulated homelab: a fault is
+ * injected, Hearth reports it, the fault is cleared, and the user continues. Use only on the FX thread.
  */
 final class PracticeGuide {
     /** The phase of the scenario. */
@@ -56,7 +56,7 @@ final class PracticeGuide {
         this.wizard = wizard;
         for (PageId id : wizard.pageIds()) {
             wizard.page(id).problems().addListener((observable, oldValue, newValue) -> update());
-            // This changes when a run starts or ends.
+            // The mayGoBack value changes when a run starts or ends.
             wizard.page(id).mayGoBack().addListener((observable, oldValue, newValue) -> update());
         }
         wizard.currentProperty().addListener((observable, oldValue, newValue) -> update());
@@ -84,8 +84,8 @@ final class PracticeGuide {
     }
 
     /**
-     * Enables or disables a fault. If the normal flow would not trigger it, this fills in the required settings and
-     * opens the relevant page.
+     * Enables or disables a fault. If the default settings would not trigger the fault, this also fills in the required
+     * settings and opens the relevant page.
      */
     void setEnabled(InjectableFault fault, boolean enabled) {
         if (fault.isEnabled() == enabled) {
@@ -129,8 +129,9 @@ final class PracticeGuide {
     }
 
     /**
-     * Recomputes the state. An existing cluster has its own phases. A reported problem may be transient, for example
-     * during a reboot, so only the current problem counts. Hearth itself may also have fixed the fault.
+     * Recomputes the state. The pages of a built cluster have their own phases. The reported problem is looked up
+     * afresh each time, because a problem may be transient, for example during a reboot. Hearth itself may also have
+     * fixed the fault.
      */
     private void update() {
         faults.stream()
@@ -152,7 +153,7 @@ final class PracticeGuide {
                 && current.reportedProblem()
                         .filter(earlier -> problems().noneMatch(earlier::equals))
                         .isPresent()) {
-            // The check has run again, and the problem is gone.
+            // The fault was cleared and its problem is no longer reported, so the scenario starts over.
             state.set(new State(Phase.BEGIN, Optional.empty(), Optional.empty()));
             return;
         }
@@ -164,10 +165,10 @@ final class PracticeGuide {
                         .filter(each -> each.getKey().isEnabled())
                         .findFirst();
         if (newest.isPresent()) {
-            // Missing input is not caused by the fault.
+            // Find a new problem that the fault may have caused. Missing input is never caused by a fault.
             Optional<Problem> reported = problems()
                     .filter(problem -> newest.get().getKey().mayHaveCaused(problem)
-                            && !MissingInput.isMissingInput(problem)
+                            && !MissingInputProblems.isMissingInput(problem)
                             && !newest.get().getValue().contains(problem))
                     .findFirst();
             state.set(new State(

@@ -54,7 +54,7 @@ final class PracticeGuideView extends CachingVBox {
         header.setAlignment(Pos.CENTER_LEFT);
         text.setId("story-text");
         clearButton = Buttons.of("story-mend", Icon.WRENCH, texts.get("story.mend"), guide::clearFaults, Styles.SMALL);
-        faultButton = new FaultMenu(guide, texts, "story-choose").button(texts.get("story.choose"));
+        faultButton = new FaultInjectionMenu(guide, texts, "story-choose").button(texts.get("story.choose"));
         getChildren().addAll(header, text, clearButton, faultButton);
         guide.stateProperty().subscribe(this::show);
     }
@@ -80,7 +80,8 @@ final class PracticeGuideView extends CachingVBox {
         boolean hadFocus = clearButton.isFocused() || faultButton.isFocused();
         clearButton.setVisible(hasActiveFault);
         clearButton.setManaged(hasActiveFault);
-        // A problem that no injected fault caused is fixed on the page itself.
+        // Offer no new fault while a problem is shown. If no injected fault caused the problem, the user fixes it on
+        // the page itself.
         boolean canChooseFault = !hasActiveFault && state.phase() != PracticeGuide.Phase.NAMED;
         faultButton.setVisible(canChooseFault);
         faultButton.setManaged(canChooseFault);

@@ -25,7 +25,7 @@ final class PracticeMenu extends MenuButton {
         setMnemonicParsing(true);
         Buttons.withHelp(this, texts.get("practice.hint"));
         getStyleClass().add("h-badge");
-        getItems().add(new FaultMenu(guide, texts, "mishaps").menu());
+        getItems().add(new FaultInjectionMenu(guide, texts, "mishaps").menu());
         speedMenu.ifPresent(menu -> getItems().add(menu.menu("pace")));
         getItems()
                 .addAll(

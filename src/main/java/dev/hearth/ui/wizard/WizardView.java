@@ -32,7 +32,7 @@ public final class WizardView extends BorderPane {
 
     private final Set<PageId> viewCreated = EnumSet.noneOf(PageId.class);
     private @Nullable IncrementalPageRenderer renderer;
-    /** Whether no page is shown yet. */
+    /** Whether the first page is still being rendered incrementally, so that no page is shown yet. */
     private boolean showingIncrementally;
 
     /**
@@ -109,9 +109,11 @@ public final class WizardView extends BorderPane {
     }
 
     /**
-     * Renders the current page in chunks and shows it when it is complete, because rendering it at once would block the
-     * UI. Navigating to another page in the meantime shows that page immediately. Outside a window nothing is rendered
-     * until this is called again inside one, for the page that is current by then.
+     * Renders the current page a few controls at a time and shows it when it is complete, because rendering it at once
+     * would block the UI. Navigating to another page in the meantime shows that page immediately.
+     *
+     * <p>If this view is not in a window, nothing is rendered. Call this method again once it is in a window, to render
+     * the page that is current by then.
      */
     public void showIncrementally() {
         showingIncrementally = true;
@@ -128,14 +130,16 @@ public final class WizardView extends BorderPane {
     }
 
     /**
-     * Renders one chunk: of the current page if that is not shown yet, otherwise of the first later page that is
-     * unrendered or has new controls, so that it appears instantly when requested.
+     * Renders the next few controls of a page in advance, so that the page appears instantly when requested. The
+     * current page comes first if it is not shown yet, then the first later page that is unrendered or has new
+     * controls.
      *
      * @return the page that was worked on, or empty if nothing is left
      */
     public Optional<PageId> preloadNextChunk() {
         if (pageArea.getScene() == null) {
-            // A Practice session is shown instead, and nothing can be styled outside a window.
+            // This view is not in a window while a Practice session is shown instead, and nothing can be styled outside
+            // a window.
             return Optional.empty();
         }
         if (renderer == null) {

@@ -5,7 +5,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -27,7 +27,10 @@ public final class WizardViewModel {
     private final DraftModel draft;
     private final Map<PageId, PageModel> pages = new EnumMap<>(PageId.class);
     private final Map<PageId, ReadOnlyObjectWrapper<PageStatus>> states = new EnumMap<>(PageId.class);
-    /** The upstream inputs of each page when the user last saw it. The keys are the pages that have been reached. */
+    /**
+     * The {@link PageModel#upstreamInputs} of each page when the user last saw it. The keys are the pages that have
+     * been reached.
+     */
     private final Map<PageId, Object> visitedInputs = new EnumMap<>(PageId.class);
 
     private final ReadOnlyObjectWrapper<PageId> current = new ReadOnlyObjectWrapper<>(PageId.WELCOME);
@@ -85,7 +88,10 @@ public final class WizardViewModel {
                 .toList();
     }
 
-    /** An address conflict is reported at the fields of both owners, so both reports get the same key. */
+    /**
+     * Returns a key that is equal for duplicate problems. An address conflict is reported at the fields of both owners,
+     * so both reports get the same key.
+     */
     private static Object deduplicationKey(Problem problem) {
         return problem.code() == ProblemCode.ADDRESS_CONFLICT
                 ? new HashSet<>(Arrays.asList(
@@ -96,12 +102,13 @@ public final class WizardViewModel {
     }
 
     /**
-     * Returns whether a problem is hidden until the user tries to continue. The location of the kit's copy is asked for
-     * again on Review, where it matters. A missing secret is shown on Review, because the dry run needed it.
+     * Returns whether a problem is hidden until the user tries to continue. This applies to missing input, except for a
+     * missing secret on the Review page, because the dry run needed it. On the Recovery page it also applies to a
+     * missing backup location for the recovery kit, which the Review page warns about anyway.
      */
     private boolean isHiddenUntilAttempt(Problem problem) {
-        return (MissingInput.isMissingInput(problem)
-                        && !(current.get() == PageId.REVIEW && MissingInput.isMissingSecret(problem)))
+        return (MissingInputProblems.isMissingInput(problem)
+                        && !(current.get() == PageId.REVIEW && MissingInputProblems.isMissingSecret(problem)))
                 || (problem.code() == ProblemCode.KIT_KEPT_NOWHERE && current.get() == PageId.RECOVERY);
     }
 
@@ -279,7 +286,7 @@ public final class WizardViewModel {
         if (!isApplicable(id)) {
             return PageStatus.LEFT_OUT;
         } else if (!isReached(id)) {
-            // An existing cluster has been built, even if not in this session.
+            // Show the Run page of an existing cluster as complete, even if the cluster was not built in this session.
             return reopened && id == PageId.RUN && isReached(PageId.DONE) ? PageStatus.VALID : PageStatus.EMPTY;
         }
         List<Problem> problems = page(id).problems().getValue();
@@ -289,7 +296,9 @@ public final class WizardViewModel {
             return reopened
                             && id != current.get()
                             && draft.spec().isPresent()
-                            && problems.stream().filter(Problem::isBlocking).allMatch(MissingInput::isMissingInput)
+                            && problems.stream()
+                                    .filter(Problem::isBlocking)
+                                    .allMatch(MissingInputProblems::isMissingInput)
                     ? PageStatus.ASKED
                     : PageStatus.ERROR;
         }

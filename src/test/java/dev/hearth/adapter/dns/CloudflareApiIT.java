@@ -41,7 +41,7 @@ class CloudflareApiIT {
     void start() throws Exception {
         cloudflare = new RecordedApiServer();
         DnsProviderEndpoints endpoints = new DnsProviderEndpoints(null, cloudflare.uri());
-        api = new DnsProviderApis(endpoints, new RateLimitRetry(sleeps::add))
+        api = new DnsProviderApiFactory(endpoints, new RateLimitRetry(sleeps::add))
                 .open(new DnsProvider.Cloudflare(), Secret.of("Sn3lZJTBX6kkg7OdcBUAxOO963GEIyGQqnFTOFYY"));
     }
 
@@ -202,8 +202,8 @@ class CloudflareApiIT {
         try (ServerSocket portal = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> serveCaptivePortal(portal));
             URI secure = URI.create("https://127.0.0.1:" + portal.getLocalPort());
-            DnsProviderApis apis =
-                    new DnsProviderApis(new DnsProviderEndpoints(secure, secure), new RateLimitRetry(sleeps::add));
+            DnsProviderApiFactory apis = new DnsProviderApiFactory(
+                    new DnsProviderEndpoints(secure, secure), new RateLimitRetry(sleeps::add));
             for (DnsProvider provider : List.of(
                     new DnsProvider.Cloudflare(), new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"))) {
                 try (DnsApi client = apis.open(provider, Secret.of("token"))) {
@@ -234,7 +234,7 @@ class CloudflareApiIT {
         RecordedApiServer previous = cloudflare;
         try {
             cloudflare = new RecordedApiServer().on(ZONES + 1, status, body);
-            DnsApi client = new DnsProviderApis(
+            DnsApi client = new DnsProviderApiFactory(
                             new DnsProviderEndpoints(null, cloudflare.uri()), new RateLimitRetry(sleeps::add))
                     .open(new DnsProvider.Cloudflare(), Secret.of("token"));
             Problem problem = assertProblem(() -> client.findZone("home.example.com"));

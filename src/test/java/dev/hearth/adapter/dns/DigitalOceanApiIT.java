@@ -37,7 +37,8 @@ class DigitalOceanApiIT {
     @BeforeEach
     void start() throws Exception {
         digitalOcean = new RecordedApiServer();
-        api = new DnsProviderApis(new DnsProviderEndpoints(null, digitalOcean.uri()), new RateLimitRetry(sleeps::add))
+        api = new DnsProviderApiFactory(
+                        new DnsProviderEndpoints(null, digitalOcean.uri()), new RateLimitRetry(sleeps::add))
                 .open(new DnsProvider.DigitalOcean(), Secret.of("dop_v1_0123"));
     }
 

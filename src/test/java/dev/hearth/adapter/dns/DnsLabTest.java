@@ -50,8 +50,8 @@ class DnsLabTest {
 
     private final JsonNode accounts = readJson("accounts.json");
     private final JsonNode tsig = readJson("tsig.json");
-    private final DnsProviderApis apis = new DnsProviderApis();
-    private final DnsJavaNameServers servers = new DnsJavaNameServers();
+    private final DnsProviderApiFactory apis = new DnsProviderApiFactory();
+    private final DnsJavaLookup servers = new DnsJavaLookup();
 
     /** Must run before anything in this JVM uses TLS. No other test with this tag does. */
     @BeforeAll

@@ -76,7 +76,7 @@ class DnsSecretLeakIT {
                 "GET /domains?per_page=200&page=1",
                 401,
                 "{\"id\":\"Unauthorized\",\"message\":\"Unable to authenticate you\"}");
-        DnsProviderApis apis = new DnsProviderApis(
+        DnsProviderApiFactory apis = new DnsProviderApiFactory(
                 new DnsProviderEndpoints(providerServer.uri(), providerServer.uri()), new RateLimitRetry(time -> {}));
         List<DnsProvider> providers = List.of(
                 new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"),
@@ -113,12 +113,13 @@ class DnsSecretLeakIT {
         }
     }
 
-    private void recordFailure(DnsProviderApis apis, DnsProvider provider, Secret secret) throws InterruptedException {
+    private void recordFailure(DnsProviderApiFactory apis, DnsProvider provider, Secret secret)
+            throws InterruptedException {
         try (DnsApi api = apis.open(provider, secret)) {
             output.append(api.toString());
             api.findZone("home.example.com");
             api.addTxtRecord(new DnsZone("home.example.com", "home.example.com"), "_x.home.example.com", "one");
-            throw new AssertionError("nothing failed with " + provider);
+            throw new AssertionError("expected a failure with " + provider);
         } catch (ProblemException e) {
             e.printStackTrace(new PrintWriter(output));
             output.append(e.problem().toString());

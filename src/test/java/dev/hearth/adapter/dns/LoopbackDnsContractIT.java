@@ -26,7 +26,7 @@ class LoopbackDnsContractIT extends DnsContract {
             "0123456789abcdef0123456789abcdef".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     private LoopbackDnsServer domain;
     private LoopbackDnsServer root;
-    private DnsJavaNameServers servers;
+    private DnsJavaLookup servers;
 
     @BeforeEach
     void start() throws Exception {
@@ -42,7 +42,7 @@ class LoopbackDnsContractIT extends DnsContract {
         domain.updateKeys.add(Name.fromString("hearth."));
         root = new LoopbackDnsServer("127.0.0.2", domain.port());
         root.addZone(".", "com. 60 IN NS ns1.example.com.", "ns1.example.com. 60 IN A 127.0.0.1");
-        servers = new DnsJavaNameServers(
+        servers = new DnsJavaLookup(
                 new DnsClientConfig(domain.port(), List.of("127.0.0.2"), "127.0.0.1", () -> List.of(domain.address())),
                 Duration.ofSeconds(2));
     }
@@ -55,7 +55,7 @@ class LoopbackDnsContractIT extends DnsContract {
 
     @Override
     protected DnsApiFactory apis() {
-        return new DnsProviderApis();
+        return new DnsProviderApiFactory();
     }
 
     @Override

@@ -106,7 +106,7 @@ class Rfc2136ApiIT {
                 new DnsProvider.Rfc2136("no-such-host.invalid", 53, "hearth.", TsigAlgorithm.HMAC_SHA256);
         Problem problem = assertProblem(
                 ProblemCode.DNS_UNREACHABLE,
-                () -> new DnsProviderApis().open(unknownHost, SECRET).findZone("home.example.com"));
+                () -> new DnsProviderApiFactory().open(unknownHost, SECRET).findZone("home.example.com"));
         assertEquals(RetryHint.SOON, problem.retry());
         assertEquals("no-such-host.invalid", problem.args().get("server"));
     }
@@ -125,7 +125,7 @@ class Rfc2136ApiIT {
     }
 
     private DnsApi api(String key, Secret secret) throws ProblemException {
-        return new DnsProviderApis()
+        return new DnsProviderApiFactory()
                 .open(new DnsProvider.Rfc2136("127.0.0.1", primary.port(), key, TsigAlgorithm.HMAC_SHA256), secret);
     }
 

@@ -116,7 +116,7 @@ class Route53ApiIT {
     }
 
     @Test
-    void ignoresRecordSetOfNextName() throws Exception {
+    void ignoresReturnedRecordSetWithDifferentName() throws Exception {
         aws.on(RECORDS, 200, recordSet("_y.home.example.com.", 60, "\"other\""));
         assertEquals(List.of(), api.listTxtRecords(ZONE, NAME));
         api.removeTxtRecord(ZONE, NAME, "other");
@@ -171,7 +171,7 @@ class Route53ApiIT {
     }
 
     @Test
-    void problemsIncludeKeyIdActionAndTimes() {
+    void includesKeyIdDeniedActionAndClockTimesInProblems() {
         AwsErrorMapper errorMapper = new AwsErrorMapper("AKIAIOSFODNN7EXAMPLE", "route53.amazonaws.com");
         assertEquals(
                 "AKIAIOSFODNN7EXAMPLE",
@@ -225,7 +225,8 @@ class Route53ApiIT {
     }
 
     private DnsApi open(String zoneId) throws ProblemException {
-        return new DnsProviderApis(new DnsProviderEndpoints(aws.uri(), aws.uri()), new RateLimitRetry(sleeps::add))
+        return new DnsProviderApiFactory(
+                        new DnsProviderEndpoints(aws.uri(), aws.uri()), new RateLimitRetry(sleeps::add))
                 .open(
                         new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", zoneId, "us-east-1"),
                         Secret.of("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"));

@@ -12,7 +12,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
-import dev.hearth.domain.platform.TokenProviders;
+import dev.hearth.domain.platform.TokenDnsProviders;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.ProblemException;
@@ -31,7 +31,10 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a description and an adapter are all the code that a token-only DNS provider needs. */
+/**
+ * Checks that adding a DNS provider that needs only an API token takes nothing but a {@code DnsProvider.TokenProvider}
+ * and a {@code TokenApiAdapter}.
+ */
 class TokenProviderIT {
     private record ExampleDns() implements DnsProvider.TokenProvider {
         @Override
@@ -99,7 +102,7 @@ class TokenProviderIT {
     Path folder;
 
     @Test
-    void addedProviderIsReadFromPlanWrittenToIssuerAndCalled() throws Exception {
+    void newProviderWorksInPlanFileIssuerManifestAndApiClient() throws Exception {
         ClusterSpec spec =
                 Objects.requireNonNull(ClusterDraftValidator.validate(draftWith("example"), List.of(new ExampleDns()))
                         .spec());
@@ -112,7 +115,7 @@ class TokenProviderIT {
 
         try (RecordedApiServer server = new RecordedApiServer()) {
             server.on("GET /zone", 200, "{\"name\": \"example.com\"}");
-            DnsProviderApis apis = new DnsProviderApis(
+            DnsProviderApiFactory apis = new DnsProviderApiFactory(
                     List.of(new TokenApiAdapter(new ExampleDns(), server.uri(), ExampleApi::new)),
                     DnsProviderEndpoints.PRODUCTION,
                     RateLimitRetry.withRealSleep());
@@ -133,9 +136,9 @@ class TokenProviderIT {
 
     @Test
     void everyListedProviderHasAdapterAndTexts() throws Exception {
-        for (DnsProvider.TokenProvider provider : TokenProviders.ALL) {
+        for (DnsProvider.TokenProvider provider : TokenDnsProviders.ALL) {
             // Opening a client sends no request.
-            new DnsProviderApis().open(provider, Secret.of("token")).close();
+            new DnsProviderApiFactory().open(provider, Secret.of("token")).close();
             for (Locale locale : List.of(Locale.ENGLISH, Locale.GERMAN)) {
                 Texts texts = Texts.forLocale(locale);
                 assertEquals(provider.title(), texts.get("input.certificates.provider." + provider.id()));

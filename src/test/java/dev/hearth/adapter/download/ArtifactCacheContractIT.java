@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.download;
 
-import dev.hearth.contract.ArtifactsContract;
+import dev.hearth.contract.ArtifactRepositoryContract;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ArtifactRepository.ChecksumSource;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-class ArtifactCacheContractIT extends ArtifactsContract {
+class ArtifactCacheContractIT extends ArtifactRepositoryContract {
     /** Larger than the socket buffers, so that a download cancelled at the first bytes is incomplete. */
     private static final int LENGTH = 4_000_000;
 

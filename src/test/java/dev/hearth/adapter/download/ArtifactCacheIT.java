@@ -91,9 +91,15 @@ class ArtifactCacheIT {
         FileTime time = Files.getLastModifiedTime(fetched.file());
         Files.write(fetched.file(), withFlippedBit(large));
         Files.setLastModifiedTime(fetched.file(), time);
-        assertEquals(Optional.of(fetched), restartedCache(verificationCache).findCached(download), "not read again");
+        assertEquals(
+                Optional.of(fetched),
+                restartedCache(verificationCache).findCached(download),
+                "a large file with an unchanged modification time must not be rehashed");
         Files.setLastModifiedTime(fetched.file(), FileTime.fromMillis(1_000));
-        assertEquals(Optional.empty(), restartedCache(verificationCache).findCached(download), "read again");
+        assertEquals(
+                Optional.empty(),
+                restartedCache(verificationCache).findCached(download),
+                "a changed modification time must cause a rehash");
     }
 
     private ArtifactCache restartedCache(VerificationCache verificationCache) throws Exception {
@@ -303,7 +309,7 @@ class ArtifactCacheIT {
     static void awaitCondition(BooleanSupplier condition) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "waited in vain");
+            assertTrue(System.nanoTime() < deadline, "timed out waiting for the condition");
             Thread.onSpinWait();
         }
     }

@@ -53,7 +53,10 @@ class BuiltInReleasesIT {
         assertNull(k3s.installer().checksums());
     }
 
-    /** A node that joins an imported cluster gets the version that the cluster runs. */
+    /**
+     * A node that joins an imported cluster must get the k3s version that the cluster runs, which may not be the
+     * built-in one.
+     */
     @Test
     void derivesUrlsForAnotherK3sVersion() throws Exception {
         Releases.K3s k3s = read(DownloadSources.upstream()).k3s();

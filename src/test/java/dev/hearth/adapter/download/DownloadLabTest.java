@@ -75,7 +75,7 @@ class DownloadLabTest {
         assertEquals(
                 Optional.of(fetched),
                 cache(folder.resolve("cache"), FirstSeenChecksums.none()).findCached(binary));
-        System.out.printf("checked again: %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
+        System.out.printf("cached file verified in %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
     }
 
     private static CachedFile timedFetch(ArtifactCache cache, ReleaseFile download) throws Exception {

@@ -93,7 +93,7 @@ class ReleasesLoaderIT {
         assertFalse(Files.exists(clusterFile));
         cache.recordReleases(DownloadSources.upstream(), builtIn);
         String text = Files.readString(clusterFile);
-        assertTrue(text.startsWith("# SPDX"), "as it was read");
+        assertTrue(text.startsWith("# SPDX"), "the saved file must be a verbatim copy of the built-in one");
 
         Files.writeString(clusterFile, text.replace("v1.2.4", "v1.2.3"));
         Releases older = cache.loadReleases(DownloadSources.upstream());
@@ -112,7 +112,9 @@ class ReleasesLoaderIT {
         Files.writeString(clusterFile, text.replace("v1.2.4", "v1.10.0"));
         Releases newer = cache.loadReleases(DownloadSources.upstream());
         assertEquals(
-                newer, cache.newestReleases(DownloadSources.upstream(), newer), "an older Hearth takes nothing back");
+                newer,
+                cache.newestReleases(DownloadSources.upstream(), newer),
+                "an older Hearth release must not downgrade the cluster");
         cache.recordReleases(DownloadSources.upstream(), builtIn);
         assertEquals(text, Files.readString(clusterFile));
     }

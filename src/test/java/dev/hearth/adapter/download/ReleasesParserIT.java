@@ -123,7 +123,7 @@ class ReleasesParserIT {
 
     @Test
     void mapsUrlsByHostAndPathForMirrorWithoutReleasesFile() throws Exception {
-        UrlResolver urlResolver = new UrlResolver(
+        ReleaseUrlResolver urlResolver = new ReleaseUrlResolver(
                 URI.create("file:/home/releases.yaml"), URI.create("http://mirror.example:8080/internet/"));
         Releases.K3s k3s = new ReleasesParser("releases.yaml", urlResolver)
                 .parse(VALID_YAML.getBytes(StandardCharsets.UTF_8))
@@ -136,7 +136,8 @@ class ReleasesParserIT {
     }
 
     private static Releases parse(String yaml) throws ProblemException {
-        UrlResolver urlResolver = new UrlResolver(URI.create("https://mirror.example/home/releases.yaml"), null);
+        ReleaseUrlResolver urlResolver =
+                new ReleaseUrlResolver(URI.create("https://mirror.example/home/releases.yaml"), null);
         return new ReleasesParser("releases.yaml", urlResolver).parse(yaml.getBytes(StandardCharsets.UTF_8));
     }
 }

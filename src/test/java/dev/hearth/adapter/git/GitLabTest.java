@@ -37,7 +37,7 @@ class GitLabTest {
     Path folder;
 
     private JsonNode lab;
-    private JGitRemotes remotes;
+    private JGitRemoteFactory remotes;
 
     @BeforeEach
     void setUp() throws Exception {
@@ -46,7 +46,7 @@ class GitLabTest {
                         .toFile());
         Path knownHosts = Files.writeString(
                 folder.resolve("known_hosts"), lab.path("known_hosts").asText() + "\n");
-        remotes = new JGitRemotes(secrets, knownHosts, (target, cluster) -> Optional.empty());
+        remotes = new JGitRemoteFactory(secrets, knownHosts, (target, cluster) -> Optional.empty());
     }
 
     @Test

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearth.adapter.storage.FolderClusterStore;
-import dev.hearth.compatibility.Fixtures;
+import dev.hearth.compatibility.ReleasedFixtures;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
@@ -15,13 +15,16 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads the released keychain entry. Unlike the other compatibility tests, it needs access to this package. */
+/**
+ * Reads a keychain entry in the format that the first release wrote. It is not in the package of the other
+ * compatibility tests because it needs package-private access.
+ */
 class ReleasedKeychainEntryTest {
     @Test
-    void recallsSecretsOnlyForTheHostsTheyWereStoredFor(@TempDir Path directory) throws Exception {
-        FolderClusterStore clusters = new FolderClusterStore(Fixtures.copy("data/clusters", directory));
+    void reusesSecretsOnlyForHostsTheyWereStoredFor(@TempDir Path directory) throws Exception {
+        FolderClusterStore clusters = new FolderClusterStore(ReleasedFixtures.copy("data/clusters", directory));
         KeychainBackend vault =
-                new SingleEntryVault("home-1187843b", Files.readString(Fixtures.path("keychain-entry.json")));
+                new SingleEntryVault("home-1187843b", Files.readString(ReleasedFixtures.path("keychain-entry.json")));
 
         Map<SecretRef, Secret> secrets = SecretRetentionPolicy.selectForReuse(
                 new SystemKeychain(clusters, vault).read("home").orElseThrow(), clusters.load("home"));

@@ -87,7 +87,7 @@ class SystemKeychainContractIT extends KeychainContract {
         assertEquals(
                 Optional.of(PASSWORDS),
                 keychain().read("cabin"),
-                "a new cluster under the old name has an entry of its own");
+                "a new cluster with the old name must get a separate keychain entry");
         try (var files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertFalse(Files.readString(file).contains("canary"), file.toString());
@@ -96,7 +96,7 @@ class SystemKeychainContractIT extends KeychainContract {
     }
 
     @Test
-    void rejectsForeignEntryWithoutLeakingIt() throws Exception {
+    void rejectsEntryNotWrittenByHearthWithoutLeakingIt() throws Exception {
         keychain().store("home", PASSWORDS);
         assertTrue(entries.keySet().iterator().next().startsWith("home-"));
         entries.replaceAll((account, content) -> "canary: [");

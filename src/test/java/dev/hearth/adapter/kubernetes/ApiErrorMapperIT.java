@@ -36,7 +36,7 @@ class ApiErrorMapperIT {
     })
     void mapsHttpStatusAndKeepsServerMessage(int status, ProblemCode code, RetryHint retry) throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = apis(server.port())) {
+                Fabric8KubernetesApiFactory apis = apis(server.port())) {
             server.reply(
                     "GET /api/v1/nodes",
                     status,
@@ -53,7 +53,7 @@ class ApiErrorMapperIT {
     @Test
     void treatsStartingServerAsUnreachable() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = apis(server.port())) {
+                Fabric8KubernetesApiFactory apis = apis(server.port())) {
             server.reply("GET /api/v1/nodes", 503, "apiserver not ready\n");
             Problem problem = ProblemAssertions.problemOf(open(apis)::nodes);
             assertEquals(ProblemCode.API_UNREACHABLE, problem.code());
@@ -65,19 +65,22 @@ class ApiErrorMapperIT {
     @CsvSource({"stranger-server", "unnamed"})
     void rejectsCertificateWithWrongCaOrMissingSan(String keys) throws Exception {
         try (FakeApiServer server = FakeApiServer.start(keys);
-                Fabric8ClusterApis apis = apis(server.port())) {
+                Fabric8KubernetesApiFactory apis = apis(server.port())) {
             Problem problem = ProblemAssertions.problemOf(open(apis)::nodes);
             assertEquals(ProblemCode.API_CERTIFICATE, problem.code());
             assertEquals(RetryHint.AFTER_FIX, problem.retry());
-            assertTrue(server.requests.isEmpty(), "said something to a stranger");
+            assertTrue(server.requests.isEmpty(), "no request may be sent to an unverified server");
         }
     }
 
-    /** A new cluster's certificate is valid only from the second of its creation. This server's is valid from 2120. */
+    /**
+     * A new cluster's certificate is valid only from the second of its creation. The test server's certificate is valid
+     * from the year 2120.
+     */
     @Test
     void reportsNotYetValidCertificateAsClockProblem() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("young");
-                Fabric8ClusterApis apis = apis(server.port())) {
+                Fabric8KubernetesApiFactory apis = apis(server.port())) {
             Problem problem =
                     ProblemAssertions.problemOf(apis.open("127.0.0.1", FakeApiServer.kubeconfig("young-ca"))::nodes);
             assertEquals(ProblemCode.API_CERTIFICATE_TIME, problem.code(), problem.detail());
@@ -88,7 +91,7 @@ class ApiErrorMapperIT {
     @Test
     void reportsHtmlResponseAsNotKubernetes() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = apis(server.port())) {
+                Fabric8KubernetesApiFactory apis = apis(server.port())) {
             server.reply("GET /readyz", 200, "<html>router</html>")
                     .reply("GET /api/v1/nodes", 200, "<html>router</html>");
             assertEquals(
@@ -104,7 +107,7 @@ class ApiErrorMapperIT {
     @Test
     void isUnreachableAfterClose() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server")) {
-            Fabric8ClusterApis apis = apis(server.port());
+            Fabric8KubernetesApiFactory apis = apis(server.port());
             KubernetesApi api = open(apis);
             apis.close();
             Problem problem = ProblemAssertions.problemOf(api::nodes);
@@ -119,7 +122,7 @@ class ApiErrorMapperIT {
         try (ServerSocket free = listen()) {
             port = free.getLocalPort();
         }
-        try (Fabric8ClusterApis apis = apis(port)) {
+        try (Fabric8KubernetesApiFactory apis = apis(port)) {
             assertUnreachable(apis);
         }
     }
@@ -127,7 +130,7 @@ class ApiErrorMapperIT {
     @Test
     void isUnreachableWhenTheConnectionIsReset() throws Exception {
         try (ServerSocket server = listen();
-                Fabric8ClusterApis apis = apis(server.getLocalPort())) {
+                Fabric8KubernetesApiFactory apis = apis(server.getLocalPort())) {
             Thread.ofVirtual()
                     .start(() -> acceptConnections(server, socket -> {
                         socket.setSoLinger(true, 0);
@@ -141,7 +144,8 @@ class ApiErrorMapperIT {
     @Test
     void timesOutWhenServerNeverResponds() throws Exception {
         try (ServerSocket server = listen();
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.getLocalPort(), Duration.ofMillis(300))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.getLocalPort(), Duration.ofMillis(300))) {
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> assertUnreachable(apis));
         }
     }
@@ -150,7 +154,8 @@ class ApiErrorMapperIT {
     @Test
     void timesOutWhenResponseStalls() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.port(), Duration.ofMillis(300))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofMillis(300))) {
             CountDownLatch finished = new CountDownLatch(1);
             server.handle("/api/v1", exchange -> {
                 exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -178,7 +183,8 @@ class ApiErrorMapperIT {
     @Test
     void canBeInterruptedWhileWaiting() throws Exception {
         try (ServerSocket server = listen();
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.getLocalPort(), Duration.ofMinutes(5))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.getLocalPort(), Duration.ofMinutes(5))) {
             CountDownLatch connected = new CountDownLatch(1);
             Thread.ofVirtual().start(() -> acceptConnections(server, socket -> connected.countDown()));
             KubernetesApi api = open(apis);
@@ -199,18 +205,18 @@ class ApiErrorMapperIT {
         }
     }
 
-    private static void assertUnreachable(Fabric8ClusterApis apis) {
+    private static void assertUnreachable(Fabric8KubernetesApiFactory apis) {
         Problem problem = ProblemAssertions.problemOf(open(apis)::nodes);
         assertEquals(ProblemCode.API_UNREACHABLE, problem.code());
         assertEquals(RetryHint.SOON, problem.retry());
         assertEquals("127.0.0.1", problem.args().get("address"));
     }
 
-    private static Fabric8ClusterApis apis(int port) {
-        return new Fabric8ClusterApis(port, Duration.ofMinutes(1));
+    private static Fabric8KubernetesApiFactory apis(int port) {
+        return new Fabric8KubernetesApiFactory(port, Duration.ofMinutes(1));
     }
 
-    private static KubernetesApi open(Fabric8ClusterApis apis) {
+    private static KubernetesApi open(Fabric8KubernetesApiFactory apis) {
         try {
             return apis.open("127.0.0.1", FakeApiServer.kubeconfig());
         } catch (IOException e) {

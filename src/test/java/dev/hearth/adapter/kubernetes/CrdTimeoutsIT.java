@@ -33,7 +33,8 @@ class CrdTimeoutsIT {
     @Timeout(60)
     void crdWriteOutlastsDefaultTimeout() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.port(), Duration.ofSeconds(3));
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofSeconds(3));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             server.handle("/apis/apiextensions.k8s.io", this::respondSlowly);
             server.handle("/api/v1", exchange -> writesReleased.join());

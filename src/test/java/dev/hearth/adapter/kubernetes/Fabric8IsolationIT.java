@@ -17,8 +17,8 @@ class Fabric8IsolationIT {
     /** fabric8 takes half a second to load, and the window should not wait for it. */
     @Test
     void doesNotLoadFabric8BeforeApiIsOpened() throws Exception {
-        Class<?> isolated = new LibraryRejectingClassLoader().loadClass(Fabric8ClusterApis.class.getName());
-        assertNotSame(Fabric8ClusterApis.class, isolated);
+        Class<?> isolated = new LibraryRejectingClassLoader().loadClass(Fabric8KubernetesApiFactory.class.getName());
+        assertNotSame(Fabric8KubernetesApiFactory.class, isolated);
         assertEquals(
                 isolated,
                 isolated.getConstructors()[0].newInstance((Object) null).getClass());
@@ -29,7 +29,8 @@ class Fabric8IsolationIT {
     void bypassesWorkstationProxy() throws Exception {
         Properties originalProperties = (Properties) System.getProperties().clone();
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.port(), Duration.ofMinutes(1))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofMinutes(1))) {
             server.reply("GET /api/v1/nodes", 200, "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"items\":[]}");
             System.setProperty("https.proxyHost", "127.0.0.1");
             System.setProperty("https.proxyPort", "9");

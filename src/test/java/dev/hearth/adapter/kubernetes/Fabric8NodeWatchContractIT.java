@@ -9,13 +9,13 @@ import org.junit.jupiter.api.BeforeEach;
 
 class Fabric8NodeWatchContractIT extends NodeWatchContract {
     private FakeNodesApiServer server;
-    private Fabric8ClusterApis apis;
+    private Fabric8KubernetesApiFactory apis;
 
     @BeforeEach
     void open() throws Exception {
         server = new FakeNodesApiServer();
         server.set("node1", "True");
-        apis = new Fabric8ClusterApis(server.port(), Duration.ofSeconds(8));
+        apis = new Fabric8KubernetesApiFactory(server.port(), Duration.ofSeconds(8));
     }
 
     @AfterEach

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Timeout;
 class Fabric8NodeWatchIT {
     private final BlockingQueue<Snapshot> snapshots = new LinkedBlockingQueue<>();
     private FakeNodesApiServer server;
-    private Fabric8ClusterApis apis;
+    private Fabric8KubernetesApiFactory apis;
     private NodeWatch watch;
 
     @BeforeEach
     void startWatch() throws Exception {
         server = new FakeNodesApiServer();
         server.set("node1", "True");
-        apis = new Fabric8ClusterApis(server.port(), Duration.ofSeconds(8));
+        apis = new Fabric8KubernetesApiFactory(server.port(), Duration.ofSeconds(8));
         watch = apis.open("127.0.0.1", FakeApiServer.kubeconfig()).watchNodes(snapshots::add);
         assertNextSnapshot("node1=True");
         awaitCount(server.watchCount::get, 1);
@@ -96,7 +96,7 @@ class Fabric8NodeWatchIT {
         assertTrue(recovered.outage().isEmpty());
     }
 
-    /** Nothing closes such a connection, so a plain watch would wait forever. */
+    /** Nothing closes the connection to a server that has lost power, so a plain watch would wait forever. */
     @Test
     void detectsServerThatLostPower() throws Exception {
         server.cutPower();

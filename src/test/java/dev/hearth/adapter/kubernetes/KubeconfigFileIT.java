@@ -34,7 +34,7 @@ class KubeconfigFileIT {
 
     @Test
     void rewriteUsesClusterNameAndVip() throws Exception {
-        String renamed = new Fabric8ClusterApis(6443, Duration.ofSeconds(8))
+        String renamed = new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8))
                 .rewriteKubeconfig(FakeApiServer.kubeconfig(), "192.168.5.200", "home")
                 .revealText();
         String original = FakeApiServer.kubeconfig().revealText();
@@ -50,7 +50,8 @@ class KubeconfigFileIT {
     @Test
     void rewrittenKubeconfigCanBeOpened() throws Exception {
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.port(), Duration.ofMinutes(1))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofMinutes(1))) {
             server.reply("GET /api/v1/nodes", 200, "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"items\":[]}");
             assertTrue(
                     apis.open("127.0.0.1", apis.rewriteKubeconfig(FakeApiServer.kubeconfig(), "192.168.5.200", "home"))
@@ -61,7 +62,7 @@ class KubeconfigFileIT {
 
     @Test
     void rewriteIsIdempotent() throws Exception {
-        Fabric8ClusterApis apis = new Fabric8ClusterApis(6443, Duration.ofSeconds(8));
+        Fabric8KubernetesApiFactory apis = new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8));
         Secret once = apis.rewriteKubeconfig(FakeApiServer.kubeconfig(), "192.168.5.200", "home");
         assertEquals(once, apis.rewriteKubeconfig(once, "192.168.5.200", "home"));
     }
@@ -72,8 +73,8 @@ class KubeconfigFileIT {
     void rejectsInvalidKubeconfig(String text) {
         assertEquals(
                 ProblemCode.KUBECONFIG_UNREADABLE,
-                ProblemAssertions.problemOf(() ->
-                                new Fabric8ClusterApis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text)))
+                ProblemAssertions.problemOf(() -> new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8))
+                                .open("127.0.0.1", Secret.of(text)))
                         .code());
     }
 
@@ -88,7 +89,7 @@ class KubeconfigFileIT {
                 .revealText()
                 .replaceFirst("(?m)^( *)client-key-data:", "$1" + setting + "\n$1client-key-data:");
         Problem problem = ProblemAssertions.problemOf(
-                () -> new Fabric8ClusterApis(6443, Duration.ofSeconds(8)).serverUrl(Secret.of(hostile)));
+                () -> new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8)).serverUrl(Secret.of(hostile)));
         assertEquals(ProblemCode.KUBECONFIG_UNREADABLE, problem.code());
         assertEquals(setting.substring(0, setting.indexOf(':')) + " in users", problem.detail());
     }
@@ -97,7 +98,7 @@ class KubeconfigFileIT {
      * A token file, a proxy and a second certificate could make kubectl send local files to the kubeconfig's author.
      */
     @Test
-    void rewriteDropsOtherSettings() throws Exception {
+    void rewriteDropsTokenFileProxyAndImpersonationSettings() throws Exception {
         String hostile = FakeApiServer.kubeconfig()
                 .revealText()
                 .replaceFirst(
@@ -107,7 +108,7 @@ class KubeconfigFileIT {
                         "(?m)^( *)server:",
                         "$1proxy-url: http://evil.example.com\n$1insecure-skip-tls-verify: false\n$1server:");
         assertTrue(hostile.contains("tokenFile") && hostile.contains("proxy-url"), hostile);
-        Fabric8ClusterApis apis = new Fabric8ClusterApis(6443, Duration.ofSeconds(8));
+        Fabric8KubernetesApiFactory apis = new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8));
         assertEquals(
                 apis.rewriteKubeconfig(FakeApiServer.kubeconfig(), "192.168.5.200", "home"),
                 apis.rewriteKubeconfig(Secret.of(hostile), "192.168.5.200", "home"));
@@ -124,12 +125,12 @@ class KubeconfigFileIT {
                 "users",
                 "contexts"
             })
-    void rejectsKubeconfigWithMissingPart(String part) throws Exception {
+    void rejectsKubeconfigWithMissingRequiredEntry(String part) throws Exception {
         String text = FakeApiServer.kubeconfig().revealText().replaceFirst(part, "x-" + part);
         assertEquals(
                 ProblemCode.KUBECONFIG_UNREADABLE,
-                ProblemAssertions.problemOf(() ->
-                                new Fabric8ClusterApis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text)))
+                ProblemAssertions.problemOf(() -> new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8))
+                                .open("127.0.0.1", Secret.of(text)))
                         .code());
     }
 
@@ -146,7 +147,8 @@ class KubeconfigFileIT {
         }) {
             ProblemException problem = assertThrows(
                     ProblemException.class,
-                    () -> new Fabric8ClusterApis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(broken)));
+                    () -> new Fabric8KubernetesApiFactory(6443, Duration.ofSeconds(8))
+                            .open("127.0.0.1", Secret.of(broken)));
             StringWriter stackTrace = new StringWriter();
             problem.printStackTrace(new PrintWriter(stackTrace));
             assertFalse(stackTrace.toString().contains(key.substring(30, 60)), () -> stackTrace.toString());
@@ -167,7 +169,8 @@ class KubeconfigFileIT {
         root.setLevel(Level.ALL);
         String key = clientKeyOf(FakeApiServer.kubeconfig().revealText());
         try (FakeApiServer server = FakeApiServer.start("server");
-                Fabric8ClusterApis apis = new Fabric8ClusterApis(server.port(), Duration.ofMinutes(1))) {
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofMinutes(1))) {
             ProblemAssertions.problemOf(apis.open("127.0.0.1", FakeApiServer.kubeconfig())::nodes);
         } finally {
             root.setLevel(originalLevel);
@@ -177,7 +180,7 @@ class KubeconfigFileIT {
         String logged = List.copyOf(log.list).stream()
                 .map(ILoggingEvent::getFormattedMessage)
                 .collect(Collectors.joining("\n"));
-        assertFalse(logged.isEmpty(), "nothing was logged at all: this test would not notice a key");
+        assertFalse(logged.isEmpty(), "nothing was logged, so this test could not detect a leaked key");
         assertFalse(logged.contains(key.substring(30, 60)));
     }
 

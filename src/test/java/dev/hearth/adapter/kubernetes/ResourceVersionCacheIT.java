@@ -15,18 +15,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests when one metadata list is enough to skip comparing objects. */
+/** Tests when a metadata-only list request is enough to skip comparing objects with their manifests. */
 class ResourceVersionCacheIT {
     private static final String LIST_REQUEST = "GET /api/v1/namespaces/kube-system/configmaps";
     private static final KubernetesManifest NOTES = manifest("ConfigMap", "notes", "red");
     private FakeApiServer server;
-    private Fabric8ClusterApis apis;
+    private Fabric8KubernetesApiFactory apis;
     private KubernetesApi api;
 
     @BeforeEach
     void open() throws Exception {
         server = FakeApiServer.start("server");
-        apis = new Fabric8ClusterApis(server.port(), Duration.ofMinutes(1));
+        apis = new Fabric8KubernetesApiFactory(server.port(), Duration.ofMinutes(1));
         api = apis.open("127.0.0.1", FakeApiServer.kubeconfig());
         server.reply("GET /api/v1/namespaces/kube-system/configmaps/notes", 200, object("ConfigMap", 7));
         server.reply("PATCH /api/v1/namespaces/kube-system/configmaps/notes", 200, object("ConfigMap", 7));
@@ -40,7 +40,7 @@ class ResourceVersionCacheIT {
     }
 
     @Test
-    void objectStaysUnchangedUntilModified() throws Exception {
+    void reportsObjectAsUnchangedUntilItIsModified() throws Exception {
         assertEquals(Set.of(), api.findUnchanged(List.of(NOTES)));
         assertEquals(ApplyState.SAME, api.compare(NOTES));
         assertEquals(Set.of(NOTES.ref()), api.findUnchanged(List.of(NOTES)));
@@ -49,9 +49,12 @@ class ResourceVersionCacheIT {
         assertEquals(Set.of(), api.findUnchanged(List.of(NOTES)));
     }
 
-    /** After an etcd snapshot is restored, resource versions continue from an earlier number. */
+    /**
+     * After an etcd snapshot is restored, resource versions continue from an earlier number, so the same number can
+     * describe different content.
+     */
     @Test
-    void detectsReusedResourceVersionByOtherMetadata() throws Exception {
+    void treatsObjectAsChangedWhenMetadataDiffersDespiteSameResourceVersion() throws Exception {
         api.findUnchanged(List.of(NOTES));
         api.compare(NOTES);
         stubMetadataList(7, "b");
@@ -90,7 +93,7 @@ class ResourceVersionCacheIT {
     }
 
     @Test
-    void reportsForbiddenList() {
+    void failsWhenListRequestIsForbidden() {
         server.reply(LIST_REQUEST, 403, "{\"kind\":\"Status\",\"code\":403}");
         assertEquals(
                 ProblemCode.API_FORBIDDEN,

@@ -31,7 +31,7 @@ class ServerSideApplyIT {
             new ObjectRef("v1", "ConfigMap", "kube-system", "notes"),
             "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: notes\n  namespace: kube-system\ndata:\n  colour: red\n");
     private FakeApiServer server;
-    private Fabric8ClusterApis apis;
+    private Fabric8KubernetesApiFactory apis;
     private KubernetesApi api;
 
     @BeforeEach
@@ -41,7 +41,7 @@ class ServerSideApplyIT {
                         "GET /api/v1/configmaps",
                         200,
                         "{\"kind\":\"ConfigMapList\",\"apiVersion\":\"v1\",\"items\":[]}");
-        apis = new Fabric8ClusterApis(server.port(), Duration.ofMinutes(1));
+        apis = new Fabric8KubernetesApiFactory(server.port(), Duration.ofMinutes(1));
         api = apis.open("127.0.0.1", FakeApiServer.kubeconfig());
     }
 
@@ -58,11 +58,11 @@ class ServerSideApplyIT {
                 server.requests.stream().anyMatch(request -> request.startsWith("PATCH")), server.requests.toString());
     }
 
-    /** As many requests as there are permits reach the server together. The others wait in the client. */
+    /** The server receives only as many concurrent requests as the limit allows. The others wait in the client. */
     @Test
     @Timeout(60)
     void limitsConcurrentRequests() throws Exception {
-        CyclicBarrier barrier = new CyclicBarrier(Fabric8ClusterApi.MAX_CONCURRENT_APPLIES);
+        CyclicBarrier barrier = new CyclicBarrier(Fabric8KubernetesApi.MAX_CONCURRENT_APPLIES);
         AtomicInteger inFlight = new AtomicInteger();
         AtomicInteger maxInFlight = new AtomicInteger();
         server.handle(OBJECT, exchange -> {
@@ -78,17 +78,17 @@ class ServerSideApplyIT {
             exchange.close();
         });
         List<Thread> callers = new ArrayList<>();
-        for (int i = 0; i < 3 * Fabric8ClusterApi.MAX_CONCURRENT_APPLIES; i++) {
+        for (int i = 0; i < 3 * Fabric8KubernetesApi.MAX_CONCURRENT_APPLIES; i++) {
             callers.add(Thread.ofVirtual().start(() -> assertDoesNotThrow(() -> api.compare(MANIFEST))));
         }
         for (Thread caller : callers) {
             caller.join();
         }
-        assertEquals(Fabric8ClusterApi.MAX_CONCURRENT_APPLIES, maxInFlight.get());
+        assertEquals(Fabric8KubernetesApi.MAX_CONCURRENT_APPLIES, maxInFlight.get());
     }
 
     @Test
-    void isSameWhenOnlyServerFieldsDiffer() throws Exception {
+    void reportsSameWhenOnlyServerManagedFieldsDiffer() throws Exception {
         stubLiveObject("red", 7, "hearth");
         stubDryRunResult("red", 8, "hearth");
         assertEquals(ApplyState.SAME, api.compare(MANIFEST));
@@ -137,21 +137,21 @@ class ServerSideApplyIT {
     }
 
     @Test
-    void isSameWhenAnotherManagerAppliedIdenticalContent() throws Exception {
+    void reportsSameWhenAnotherManagerAppliedIdenticalContent() throws Exception {
         stubLiveObject("red", 7, "kubectl-client-side-apply");
         stubDryRunResult("red", 7, "hearth");
         assertEquals(ApplyState.SAME, api.compare(MANIFEST));
     }
 
     @Test
-    void isDifferentWhenHearthAppliedItBefore() throws Exception {
+    void reportsChangedObjectAsDifferentWhenHearthAppliedItBefore() throws Exception {
         stubLiveObject("blue", 7, "hearth");
         stubDryRunResult("red", 7, "hearth");
         assertEquals(ApplyState.DIFFERENT, api.compare(MANIFEST));
     }
 
     @Test
-    void isForeignWhenHearthNeverAppliedIt() throws Exception {
+    void reportsChangedObjectAsForeignWhenHearthNeverAppliedIt() throws Exception {
         stubLiveObject("blue", 7, "kubectl-client-side-apply");
         stubDryRunResult("red", 7, "hearth");
         assertEquals(ApplyState.FOREIGN, api.compare(MANIFEST));
@@ -171,7 +171,7 @@ class ServerSideApplyIT {
     }
 
     @Test
-    void appliesForeignObjectWithoutForce() throws Exception {
+    void doesNotForceConflictsOnObjectOfAnotherManager() throws Exception {
         stubLiveObject("red", 7, "kubectl-client-side-apply");
         stubPatch();
         api.apply(MANIFEST);
@@ -179,7 +179,7 @@ class ServerSideApplyIT {
     }
 
     @Test
-    void forcesConflictsOnOwnObject() throws Exception {
+    void forcesConflictsOnObjectThatHearthAppliedBefore() throws Exception {
         stubLiveObject("blue", 7, "hearth");
         stubPatch();
         api.apply(MANIFEST);
@@ -187,7 +187,7 @@ class ServerSideApplyIT {
     }
 
     @Test
-    void createsWithoutForce() throws Exception {
+    void createsMissingObjectWithoutForcingConflicts() throws Exception {
         stubPatch();
         api.apply(MANIFEST);
         assertEquals("PATCH " + OBJECT + "?fieldManager=hearth", writeRequests());

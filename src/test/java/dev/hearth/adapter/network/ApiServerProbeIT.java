@@ -66,14 +66,14 @@ class ApiServerProbeIT {
     }
 
     @Test
-    void reportsNoPongForStartingServer() throws Exception {
+    void reportsFailedPingForStartingServer() throws Exception {
         startTlsServer();
         stub("/ping", 503, "text/plain", "starting");
         assertEquals(Optional.of(new ApiPingResult(false, SANS, "")), probe());
     }
 
     @Test
-    void reportsNoPongForOtherKubernetesDistribution() throws Exception {
+    void reportsFailedPingForOtherKubernetesDistribution() throws Exception {
         startTlsServer();
         stub("/ping", 403, "application/json", "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": 403}");
         assertEquals(Optional.of(new ApiPingResult(false, SANS, "")), probe());

@@ -60,7 +60,10 @@ class HttpProxySelectorIT {
         selector.setChoice(ProxySetting.parse("own.example:8080").orElseThrow());
         assertEquals("own.example:8080", selectedProxy(selector, "https://github.com/"));
         assertEquals("direct", selectedProxy(selector, "http://localhost:6443/"));
-        assertEquals("direct", selectedProxy(selector, "https://nas.home.example/"), "no_proxy holds for it too");
+        assertEquals(
+                "direct",
+                selectedProxy(selector, "https://nas.home.example/"),
+                "no_proxy must also apply to a proxy that the user configured");
         selector.setChoice(ProxySetting.SYSTEM);
         assertEquals("system.example:9", selectedProxy(selector, "https://github.com/"));
     }

@@ -45,7 +45,7 @@ class WorkstationNetworkContractIT extends NetworkContract {
                 return endpointAt(server.getLocalPort());
             }
         }
-        throw new IOException("every connection was taken");
+        throw new IOException("cannot fill the listen backlog: every connection was accepted");
     }
 
     @Override

@@ -130,6 +130,6 @@ class WorkstationNetworkIT {
                 return;
             }
         }
-        throw new IOException("every connection was taken");
+        throw new IOException("cannot fill the listen backlog: every connection was accepted");
     }
 }

@@ -96,7 +96,9 @@ class AgeRecoveryKitsIT {
         assertArrayEquals(new byte[] {1, 10, 'a'}, cache.key(Secret.of("a"), salt, 10));
         cache.key(Secret.of("a"), salt, 10)[0] = 9;
         assertArrayEquals(
-                new byte[] {1, 10, 'a'}, cache.key(Secret.of("a"), salt, 10), "what was handed out is wiped by others");
+                new byte[] {1, 10, 'a'},
+                cache.key(Secret.of("a"), salt, 10),
+                "callers wipe the returned key, so the cache must return a copy");
         assertEquals(List.of(10), derivations);
         assertArrayEquals(new byte[] {1, 10, 'b'}, cache.key(Secret.of("b"), salt, 10));
         assertArrayEquals(new byte[] {2, 10, 'b'}, cache.key(Secret.of("b"), new byte[] {2}, 10));
@@ -128,7 +130,7 @@ class AgeRecoveryKitsIT {
     }
 
     @Test
-    void reportsOtherFilesAsUnreadable() throws Exception {
+    void reportsFileThatIsNotRecoveryKitAsUnreadable() throws Exception {
         AgeRecoveryKits kits = new AgeRecoveryKits(folder, 10);
         Path file = folder.resolve("kit.age");
         for (String text :

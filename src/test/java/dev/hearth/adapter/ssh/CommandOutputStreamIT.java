@@ -33,7 +33,7 @@ class CommandOutputStreamIT {
     }
 
     @Test
-    void treatsPromptAfterStartAsOutput() {
+    void treatsSudoPromptAfterStartMarkerAsOutput() {
         CommandOutputStream stream = new CommandOutputStream(MARKERS, 1000, signals::add);
         write(stream, "<start><prompt>");
         assertEquals(List.of(STARTED), signals);

@@ -127,7 +127,7 @@ class PrivateKeyFileIT {
         Path plainKey = SshTestKeys.writeOpenSsh(folder.resolve("own"), SshTestKeys.ED25519, null);
         assertFalse(
                 isPassphraseProtected(writeKeyFile("\n".repeat(100) + Files.readString(plainKey))),
-                "what it is stands in its first line that says anything");
+                "the key format must be detected from the first non-blank line");
         assertFalse(isPassphraseProtected(
                 writeKeyFile("\n" + Files.readString(plainKey).replace("\n", "\r\n"))));
         assertTrue(isPassphraseProtected(

@@ -262,7 +262,7 @@ class SshCommandIT extends AbstractSshTest {
         Thread.ofVirtual().start(() -> {
             try {
                 CommandResult result = host.run(command);
-                outcome.completeExceptionally(new AssertionError("no problem but " + result));
+                outcome.completeExceptionally(new AssertionError("expected a ProblemException but got " + result));
             } catch (dev.hearth.domain.problem.ProblemException e) {
                 outcome.complete(e.problem());
             } catch (Throwable e) {

@@ -133,7 +133,7 @@ class SshInterruptIT extends AbstractSshTest {
     private static Throwable captureThrowable(org.junit.jupiter.api.function.Executable call) {
         try {
             call.execute();
-            return new AssertionError("it ended");
+            return new AssertionError("expected an exception, but the call returned normally");
         } catch (Throwable e) {
             return e;
         }

@@ -88,7 +88,7 @@ class SshLabTest {
         ProblemException refused = assertThrows(
                 ProblemException.class,
                 () -> host.run(RemoteCommand.of("true", "true").asRoot()));
-        System.out.printf("wrong sudo password: known after %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
+        System.out.printf("wrong sudo password detected after %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
         assertEquals(ProblemCode.SUDO_PASSWORD_WRONG, refused.problem().code());
     }
 
@@ -117,7 +117,7 @@ class SshLabTest {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         double megabytes = Files.size(file) / 1e6;
         System.out.printf(
-                "%.0f MB to %d machines at once: %.1f s, %.0f MB/s in all%n",
+                "uploaded %.0f MB to %d hosts concurrently: %.1f s, %.0f MB/s in total%n",
                 megabytes, hosts.size(), seconds, megabytes * hosts.size() / seconds);
         for (RemoteHost machine : machines) {
             String found = machine.run(RemoteCommand.script(
@@ -157,7 +157,7 @@ class SshLabTest {
                 longest = Math.max(longest, future.get());
             }
             System.out.printf(
-                    "%d commands as root, %d at once on each of %d machines: the slowest %d ms%n",
+                    "%d commands as root, %d concurrently on each of %d hosts: the slowest took %d ms%n",
                     commandsPerThread * CONCURRENCY * hosts.size(), CONCURRENCY, hosts.size(), longest / 1_000_000);
         }
     }

@@ -70,7 +70,7 @@ class SshLoginIT extends AbstractSshTest {
         }
     }
 
-    /** A periodic health check would otherwise lock the account. */
+    /** A periodic health check that retried a rejected password would lock the account. */
     @Test
     void retriesRejectedPasswordOnlyWhenInteractive() throws Exception {
         EmbeddedSshServer machine = startServer();
@@ -197,7 +197,7 @@ class SshLoginIT extends AbstractSshTest {
                         .stdout());
     }
 
-    /** Waiting for the touch may take longer than the timeout for the server. */
+    /** The user may take longer to touch the security key than the handshake timeout allows the server. */
     @Test
     void waitsForSecurityKeyTouch() throws Exception {
         EmbeddedSshServer machine = startServer();
@@ -248,7 +248,7 @@ class SshLoginIT extends AbstractSshTest {
     }
 
     @Test
-    void reportsMissingEmptyOrOverfullAgent() throws Exception {
+    void reportsAgentThatIsMissingEmptyOrHasTooManyKeys() throws Exception {
         EmbeddedSshServer machine = closeAfterTest(new EmbeddedSshServer(folder.resolve("strict")));
         CoreModuleProperties.MAX_AUTH_REQUESTS.set(machine.server, 3);
         machine.server.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));

@@ -86,7 +86,7 @@ class SshSecretLeakIT extends AbstractSshTest {
         recordFailure(() -> ssh.connect(sshServer.access(new SshAccess.Login.Password(wrong))));
         recordFailure(() -> ssh.connect(sshServer.access(new SshAccess.Login.KeyFile(key.toString(), wrong))));
 
-        assertTrue(log.list.size() > 50, "too little was logged to tell anything");
+        assertTrue(log.list.size() > 50, "too little was logged for this test to detect a leak");
         log.list.forEach(event ->
                 output.add(event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy())));
         output.addAll(sshServer.commandLines);
@@ -106,7 +106,7 @@ class SshSecretLeakIT extends AbstractSshTest {
             output.add(e.problem() + " " + trace);
             return;
         }
-        throw new AssertionError("this was to fail");
+        throw new AssertionError("expected a ProblemException");
     }
 
     interface FailingAction {

@@ -238,7 +238,7 @@ class SudoIT extends AbstractSshTest {
             assertEquals(
                     testCase.code() == ProblemCode.SUDO_PASSWORD_MISSING,
                     problem.args().containsKey("code"),
-                    "the plan says that sudo asks for nothing");
+                    "the code argument must be set only when sudo prompts although the plan specifies passwordless sudo");
             assertEquals(
                     Map.of("host", machine.access(BY_PASSWORD).host(), "user", EmbeddedSshServer.USER),
                     SudoErrorMapper.toProblem(

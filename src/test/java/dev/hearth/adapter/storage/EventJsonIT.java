@@ -3,9 +3,9 @@ package dev.hearth.adapter.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -39,29 +39,30 @@ class EventJsonIT {
             .withRetry(RetryHint.NEVER);
     private static final List<PlannedChange> CHANGES =
             List.of(new PlannedChange(PlannedChange.Verb.UPLOAD, "/usr/local/bin/k3s", "node1"));
-    private static final Message NOT_FOUND = MessageKey.NOT_FOUND.of("k3s");
+    private static final LocalizableMessage NOT_FOUND = MessageKey.NOT_FOUND.of("k3s");
     static final List<RunEvent> EVENTS = List.of(
             new RunEvent.RunStarted("0123456789abcdef", RunEvent.Mode.DRY_RUN, List.of(STEP, StepId.of("b"))),
             new RunEvent.StepProbing(STEP),
-            new RunEvent.StepSatisfied(STEP, Evidence.of(Message.verbatim("Ready=True"))),
-            new RunEvent.StepWouldAct(STEP, Message.verbatim("missing"), CHANGES, true),
+            new RunEvent.StepSatisfied(STEP, StepEvidence.of(LocalizableMessage.verbatim("Ready=True"))),
+            new RunEvent.StepWouldAct(STEP, LocalizableMessage.verbatim("missing"), CHANGES, true),
             new RunEvent.StepUnknown(STEP, "node1/token", CHANGES),
-            new RunEvent.StepActing(STEP, 2, Message.verbatim("missing"), CHANGES),
-            new RunEvent.StepProgress(STEP, 0.25, Message.verbatim("1 of 4 MB")),
+            new RunEvent.StepActing(STEP, 2, LocalizableMessage.verbatim("missing"), CHANGES),
+            new RunEvent.StepProgress(STEP, 0.25, LocalizableMessage.verbatim("1 of 4 MB")),
             new RunEvent.StepVerifying(
                     STEP,
                     3,
-                    Message.verbatim("https://vip"),
-                    Message.verbatim("refused – Ärger"),
+                    LocalizableMessage.verbatim("https://vip"),
+                    LocalizableMessage.verbatim("refused – Ärger"),
                     Duration.ofMillis(1500)),
             new RunEvent.StepVerifying(
                     STEP,
                     4,
-                    Message.verbatim("https://vip"),
-                    Message.verbatim("0/1"),
+                    LocalizableMessage.verbatim("https://vip"),
+                    LocalizableMessage.verbatim("0/1"),
                     Duration.ofMillis(2500),
                     PROBLEM),
-            new RunEvent.StepDone(STEP, Evidence.of(Message.verbatim("there")), Duration.ofNanos(1_234_567_890)),
+            new RunEvent.StepDone(
+                    STEP, StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofNanos(1_234_567_890)),
             new RunEvent.StepFailed(STEP, PROBLEM),
             new RunEvent.StepSkipped(STEP, StepId.of("b")),
             new RunEvent.StepCancelled(STEP),
@@ -70,8 +71,8 @@ class EventJsonIT {
             new RunEvent.RunEnded(RunEvent.Outcome.CANCELLED, Duration.ofMinutes(2)),
             new RunEvent.StepSatisfied(
                     STEP,
-                    Evidence.of(
-                            Message.list("a", NOT_FOUND),
+                    StepEvidence.of(
+                            LocalizableMessage.list("a", NOT_FOUND),
                             new StepFact.SshConnection("pi@node1"),
                             new StepFact.NodeConditions(Map.of("Ready", "True")),
                             new StepFact.CachedBinaries(List.of("arm64")),
@@ -103,7 +104,7 @@ class EventJsonIT {
                         ? Arrays.stream(kind.getPermittedSubclasses())
                         : java.util.stream.Stream.of(kind))
                 .collect(Collectors.toSet());
-        assertEquals(all, kinds, "each kind has an example here");
+        assertEquals(all, kinds, "every event type needs an example in this test");
     }
 
     /** Other programs and existing journals depend on this format. */
@@ -120,14 +121,17 @@ class EventJsonIT {
 
     @Test
     void readsUnknownMessageKeyAsEnglishTextAndSkipsUnknownFacts() {
-        Evidence evidence = Evidence.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
+        StepEvidence evidence =
+                StepEvidence.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
         String line = json.toLine(new JournalEntry(1, AT, new RunEvent.StepSatisfied(STEP, evidence)))
                 .replace("not-found", "newer-key")
                 .replace("image-drift", "newer-fact");
 
         assertEquals(
                 new RunEvent.StepSatisfied(
-                        STEP, Evidence.of(Message.verbatim("k3s not found"), new StepFact.K3sLeftInstalled("b"))),
+                        STEP,
+                        StepEvidence.of(
+                                LocalizableMessage.verbatim("k3s not found"), new StepFact.K3sLeftInstalled("b"))),
                 json.parseEntry(line).orElseThrow().event());
     }
 

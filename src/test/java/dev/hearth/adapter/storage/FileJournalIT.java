@@ -93,7 +93,7 @@ class FileJournalIT {
             assertEquals(
                     new FileJournal.JournalContents(entries.subList(0, 4), 0, false),
                     FileJournal.readContents(file),
-                    "torn at " + length);
+                    "truncated at byte " + length);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.hearth.adapter.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.RunEvent;
@@ -44,12 +44,12 @@ class JournalMigrationTest {
 
     @ParameterizedTest
     @MethodSource("releasedSentences")
-    void recoversFactAndKeepsSentence(String step, String sentence, StepFact fact) {
-        assertEquals(Evidence.of(Message.verbatim(sentence), fact), readEvidence(step, sentence, ""));
+    void parsesFactFromOldEvidenceTextAndKeepsText(String step, String sentence, StepFact fact) {
+        assertEquals(StepEvidence.of(LocalizableMessage.verbatim(sentence), fact), readEvidence(step, sentence, ""));
     }
 
     @Test
-    void addsNoFactForOtherSentences() {
+    void addsNoFactForUnrecognizedEvidenceText() {
         assertEquals(
                 List.of(),
                 readEvidence("desktop/repository", "42 files in main at 07d87c3d", "")
@@ -65,7 +65,7 @@ class JournalMigrationTest {
     }
 
     @Test
-    void recognizesDaemonSetUpdate() {
+    void marksOldDaemonSetChangeAsAffectingAllNodes() {
         RunEvent.StepUnknown event = (RunEvent.StepUnknown) read("""
                 "event":"step-unknown","step":"a","after":"b","changes":[\
                 {"verb":"change","subject":"DaemonSet a/b","place":"cluster"},\
@@ -76,7 +76,7 @@ class JournalMigrationTest {
                 event.changes().stream().map(PlannedChange::affectsAllNodes).toList());
     }
 
-    private static Evidence readEvidence(String step, String sentence, String extraFields) {
+    private static StepEvidence readEvidence(String step, String sentence, String extraFields) {
         String fields = "\"event\":\"step-satisfied\",\"step\":\"%s\",\"evidence\":\"%s\"%s"
                 .formatted(step, sentence, extraFields);
         return ((RunEvent.StepSatisfied) read(fields)).evidence();

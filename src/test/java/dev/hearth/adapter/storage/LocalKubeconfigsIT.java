@@ -182,7 +182,7 @@ class LocalKubeconfigsIT {
         Path userFile = kubeconfigs.defaultFile();
         Secret renewed = Secret.of(CLUSTER_CONFIG.revealText().replace("S0VZ", "TkVX"));
         kubeconfigs.renew(clusterFile, "home", CLUSTER_CONFIG);
-        assertFalse(Files.exists(userFile), "nobody asked for it there");
+        assertFalse(Files.exists(userFile), "renewing must not create the user's kubeconfig");
         kubeconfigs.merge(userFile, "home", CLUSTER_CONFIG);
         Files.writeString(
                 userFile,
@@ -194,7 +194,9 @@ class LocalKubeconfigsIT {
         kubeconfigs.merge(
                 userFile, "home", Secret.of(CLUSTER_CONFIG.revealText().replace("192.168.5.200", "10.0.0.1")));
         kubeconfigs.renew(clusterFile, "home", CLUSTER_CONFIG);
-        assertTrue(Files.readString(userFile).contains("10.0.0.1"), "another cluster of the name");
+        assertTrue(
+                Files.readString(userFile).contains("10.0.0.1"),
+                "the context of another cluster with the same name must not be changed");
     }
 
     @ParameterizedTest

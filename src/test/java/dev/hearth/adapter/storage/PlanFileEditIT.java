@@ -94,7 +94,7 @@ class PlanFileEditIT {
             assertTrue(Files.readString(plan).contains("# mine"));
         }
         Path plan = write("name: home # mine\nargo-cd: {}\n");
-        assertFalse(files.writeHighAvailability(plan), "written anew");
+        assertFalse(files.writeHighAvailability(plan), "the file cannot be edited in place and must be rewritten");
         assertEquals("yes", files.read(plan).draft().platform().highAvailability());
     }
 

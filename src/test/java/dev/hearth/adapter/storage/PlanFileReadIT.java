@@ -338,7 +338,7 @@ class PlanFileReadIT {
                         nodes.getFirst(),
                         new ClusterDraft.Node(
                                 "node2", "", "", "", "", nodes.getFirst().ssh()))));
-        assertTrue(Files.readString(plan()).startsWith("# Küche"), "its comments stay");
+        assertTrue(Files.readString(plan()).startsWith("# Küche"), "comments must be preserved");
         assertEquals(
                 List.of("node1", "node2"),
                 files.read(plan()).draft().nodes().stream()

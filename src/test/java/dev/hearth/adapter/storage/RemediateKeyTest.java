@@ -35,7 +35,7 @@ class RemediateKeyTest {
                 "mend: [node1/net.fw, node2/old.vip]\n",
                 "remediate: [node1/net.fw]\nmend: [node2/old.vip]\n"
             })
-    void readsBothKeysAndDropsEntriesOfRemovedNode(String lines) throws Exception {
+    void readsRemediateAndMendKeysAndDropsEntriesOfRemovedNode(String lines) throws Exception {
         Path plan = plan(lines);
         PlanFileStore.ReadResult result = files.read(plan);
         assertEquals(List.of(), result.problems());
@@ -49,7 +49,7 @@ class RemediateKeyTest {
     }
 
     @Test
-    void writesDocumentedKey() throws Exception {
+    void writesRemediateKeyInsteadOfMend() throws Exception {
         Path plan = plan("mend: [node2/old.vip]\n");
         files.write(files.read(plan).draft(), plan);
         assertTrue(Files.readString(plan).contains("\nremediate:"));

@@ -127,7 +127,7 @@ class CachingRemoteHostsTest {
         assertEquals(
                 List.of("7", "7"),
                 List.of(stdoutOf(UNIT), stdoutOf(UNIT)),
-                "neither many acts nor one that came too late outlast their run");
+                "caching must resume after a run ends, even if it acquired the lock repeatedly or after its end");
     }
 
     @Test
@@ -135,11 +135,11 @@ class CachingRemoteHostsTest {
         Consumer<JournalEntry> run = hosts.beginRun();
         assertEquals("1", stdoutOf(UNIT));
         assertEquals("1", stdoutOf(UNIT));
-        assertEquals("2", stdoutOf(UNIT.asRoot()), "another question");
+        assertEquals("2", stdoutOf(UNIT.asRoot()), "the same command as root must be cached separately");
         endRun(run);
-        assertEquals("3", stdoutOf(UNIT), "nobody looks");
+        assertEquals("3", stdoutOf(UNIT), "nothing must be cached while no run is active");
         hosts.beginRun();
-        assertEquals("4", stdoutOf(UNIT), "the next look knows nothing of the last");
+        assertEquals("4", stdoutOf(UNIT), "a new run must start with an empty cache");
     }
 
     @Test
@@ -150,7 +150,7 @@ class CachingRemoteHostsTest {
         assertEquals("2", stdoutOf(UNIT));
         assertEquals("3", stdoutOf(UNIT));
         endRun(run);
-        assertEquals("4", stdoutOf(UNIT), "what was answered before the change does not count");
+        assertEquals("4", stdoutOf(UNIT), "results cached before a change must be discarded");
         assertEquals("4", stdoutOf(UNIT));
     }
 

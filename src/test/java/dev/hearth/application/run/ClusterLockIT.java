@@ -81,7 +81,7 @@ class ClusterLockIT extends AbstractClusterLockTest {
             assertEquals(ProblemCode.CLUSTER_LOCK_STALE, stale.code());
             assertTrue(Integer.parseInt(stale.args().get("seconds")) >= 61, stale.toString());
             bobRetry.takeOver();
-            assertEquals(List.of(false, false, false), lockStates(), "taking over leaves the cluster free");
+            assertEquals(List.of(false, false, false), lockStates(), "a takeover must leave all servers unlocked");
             bobRetry.acquire();
             ann.sendHeartbeat();
             assertEquals(ProblemCode.CLUSTER_TAKEN_OVER, assertRefused(ann).code());
@@ -89,9 +89,12 @@ class ClusterLockIT extends AbstractClusterLockTest {
         }
     }
 
-    /** The run's threads noticed nothing, because they were suspended too. */
+    /**
+     * The workstation slept while another run took over. The first run's threads noticed nothing, because they were
+     * suspended.
+     */
     @Test
-    void detectsTakeoverAfterSleep() throws Exception {
+    void detectsTakeoverAfterWorkstationSleep() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {
             ann.acquire();
@@ -105,7 +108,7 @@ class ClusterLockIT extends AbstractClusterLockTest {
     }
 
     @Test
-    void continuesAfterSleepWithoutTakeover() throws Exception {
+    void continuesAfterWorkstationSleepWhenLockWasNotTakenOver() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {
             List<String> commands = new CopyOnWriteArrayList<>();
@@ -113,21 +116,24 @@ class ClusterLockIT extends AbstractClusterLockTest {
             hosts.commandListener = command -> commands.add(command.name());
             now = now.plusSeconds(39);
             ann.acquire();
-            assertEquals(List.of(), commands, "a sign of life counts for a while");
+            assertEquals(List.of(), commands, "a recent heartbeat must not be verified again");
             ageHeartbeats(3600);
             now = now.plusSeconds(3600);
             ann.acquire();
             assertEquals(List.of("keep-lock", "keep-lock", "keep-lock"), commands);
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertRefused(bob).code(), "it is heard of again");
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertRefused(bob).code(),
+                    "the new heartbeat must keep the lock from being stale");
             now = now.minusSeconds(7200);
             commands.clear();
             ann.acquire();
-            assertEquals(3, commands.size(), "a clock that was set back says nothing");
+            assertEquals(3, commands.size(), "the locks must be verified again after the clock was set back");
         }
     }
 
     @Test
-    void waitsForNetworkAfterSleepAndFailsWithoutIt() throws Exception {
+    void waitsForNetworkAfterWorkstationSleepAndFailsIfItStaysDown() throws Exception {
         try (ClusterLock ann = newLock("ann")) {
             ann.acquire();
             now = now.plusSeconds(3600);
@@ -239,7 +245,7 @@ class ClusterLockIT extends AbstractClusterLockTest {
     }
 
     @Test
-    void losesRebootedServerToFasterRun() throws Exception {
+    void reportsTakeoverWhenAnotherRunLocksRebootedServerFirst() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {
             ann.acquire();
@@ -295,13 +301,16 @@ class ClusterLockIT extends AbstractClusterLockTest {
     }
 
     @Test
-    void rejectedRunStaysRejected() throws Exception {
+    void rejectedRunCannotAcquireLockEvenAfterItIsReleased() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {
             ann.acquire();
             assertRefused(bob);
             ann.close();
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertRefused(bob).code(), "half of its steps have failed by now");
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertRefused(bob).code(),
+                    "a rejected run must stay rejected, because some of its steps have already failed");
             assertEquals(List.of(false, false, false), lockStates());
         }
     }

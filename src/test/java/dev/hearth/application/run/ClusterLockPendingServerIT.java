@@ -40,7 +40,7 @@ class ClusterLockPendingServerIT extends AbstractClusterLockTest {
     }
 
     @Test
-    void retriesBeforeEachChangeWhileHoldingNoLock() throws Exception {
+    void retriesLockingBeforeEachChangeWhileNoServerIsLocked() throws Exception {
         hosts.offline.addAll(List.of("node1", "node2", "node3"));
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {

@@ -63,7 +63,7 @@ class ClusterLockRegistryIT {
         Thread closer = Thread.startVirtualThread(lock::close);
         releaseStarted.await();
         Thread waiter = Thread.startVirtualThread(registry::awaitRelease);
-        assertFalse(waiter.join(Duration.ofMillis(100)), "it waits");
+        assertFalse(waiter.join(Duration.ofMillis(100)), "awaitRelease must block until the locks are released");
         mayRespond.countDown();
         waiter.join();
         assertFalse(Files.exists(hosts.lockFile("192.168.5.11")));
@@ -77,7 +77,8 @@ class ClusterLockRegistryIT {
                 () -> InstallationId.loadOrCreate(folder.resolve("config")),
                 () -> "ann@home" + lookups.incrementAndGet());
         try (ClusterLock lock = registry.createLock(spec(), new LocalShellHosts(folder))) {
-            assertEquals(0, lookups.get(), "whoever starts a run is on the window's thread");
+            assertEquals(
+                    0, lookups.get(), "runs are started on the FX thread, which must not wait for a host name lookup");
             lock.acquire();
         }
         assertEquals(1, lookups.get());

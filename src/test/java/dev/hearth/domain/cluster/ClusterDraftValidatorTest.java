@@ -21,7 +21,7 @@ import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
@@ -65,7 +65,7 @@ class ClusterDraftValidatorTest {
                         "home.arpa",
                         new CertificateSource.PrivateCa(),
                         new GitTarget.None(),
-                        new RecoverySpec("~/hearth-home.kit.age", null, null),
+                        new RecoveryKitSpec("~/hearth-home.kit.age", null, null),
                         List.of(),
                         false),
                 DownloadSources.upstream(),
@@ -283,7 +283,7 @@ class ClusterDraftValidatorTest {
                 "network.gateway | 192.168.5.13 | overlap | nodes[2].host: node:node3 gateway; network.gateway: gateway node:node3",
                 "nodes[0].address | 192.168.5.210 | overlap | network.pool: pool node:node1; nodes[0].address: node:node1 pool"
             })
-    void reportsConflictAtBothOwnersFields(String path, String text, String code, String expected) {
+    void reportsIpConflictAtBothConflictingFields(String path, String text, String code, String expected) {
         ValidationResult result = ClusterDraftValidator.validate(withField(validDraft(), path, text));
         result.problems().forEach(problem -> {
             assertEquals(ProblemCode.ADDRESS_CONFLICT, problem.code());
@@ -381,7 +381,8 @@ class ClusterDraftValidatorTest {
         "8, MANY_SERVERS, SHOULD_FIX, 3, 5",
         "9, MANY_SERVERS, SHOULD_FIX, 4, 5"
     })
-    void ratesServerCountByQuorum(int servers, ProblemCode code, Severity severity, String tolerated, String majority) {
+    void reportsTooFewTooManyOrEvenNumberOfServers(
+            int servers, ProblemCode code, Severity severity, String tolerated, String majority) {
         ValidationResult result = ClusterDraftValidator.validate(DraftFixtures.withServers(servers));
         assertEquals(servers > 0, result.spec() != null);
         assertEquals(code == null ? List.of() : List.of(code + " nodes"), describeAll(result));
@@ -500,7 +501,7 @@ class ClusterDraftValidatorTest {
     }
 
     @Test
-    void copiesSourcesAndOrderToSpec() {
+    void copiesDownloadSourcesAndStepOrderToSpec() {
         ClusterDraft draft = withField(
                 withField(
                         withField(validDraft(), "advanced.mirror", "https://nas.home.arpa:8443/k3s/"),

@@ -104,7 +104,7 @@ class DraftValidationPropertyTest {
             }
         });
         assertTrue(specs[0] > 100 && specs[0] < 900, () -> specs[0] + " of the drafts are right");
-        assertTrue(seen.size() >= 8, () -> "codes seen: " + seen);
+        assertTrue(seen.size() >= 8, () -> "too few distinct problem codes: " + seen);
     }
 
     @Test

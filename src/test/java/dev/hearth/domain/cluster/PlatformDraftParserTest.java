@@ -19,7 +19,7 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +58,7 @@ class PlatformDraftParserTest {
                         "home.arpa",
                         new CertificateSource.PrivateCa(),
                         new GitTarget.None(),
-                        new RecoverySpec("~/hearth-home.kit.age", null, null),
+                        new RecoveryKitSpec("~/hearth-home.kit.age", null, null),
                         List.of(),
                         false),
                 spec(EMPTY));

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A plan file with the same name may reuse stored secrets only for their original recipients. */
+/**
+ * Tests that a plan with the same cluster name reuses stored secrets only for the hosts and providers that they were
+ * entered for.
+ */
 class SecretRetentionPolicyTest {
     private static final ClusterDraft PLAN = UiSamples.draft()
             .withPlatform(UiSamples.draft()
@@ -52,7 +55,7 @@ class SecretRetentionPolicyTest {
                         storedEntry(),
                         PLAN.withPlatform(PLAN.platform()
                                 .withGit(new ClusterDraft.Git("", "https://git.example.com/other.git", "", "", "")))),
-                "the same host");
+                "another repository on the same Git host must reuse the token");
     }
 
     @Test
@@ -99,12 +102,12 @@ class SecretRetentionPolicyTest {
     }
 
     @Test
-    void reusesAllSecretsOfEntryWithoutRecipients() {
+    void reusesAllSecretsOfOldEntryWithoutRecipientList() {
         Map<SecretRef, Secret> old = STORED.stream().collect(Collectors.toMap(SecretRef::new, Secret::of));
         assertEquals(STORED, reusableNames(old, PLAN));
         assertEquals(
                 storedEntry(),
                 SecretRetentionPolicy.selectForStorage(SecretRetentionPolicy.selectForReuse(old, PLAN), PLAN),
-                "the next one has them");
+                "storing the secrets again must add the recipient list");
     }
 }

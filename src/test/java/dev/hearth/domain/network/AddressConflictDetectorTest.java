@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
-import static dev.hearth.domain.network.ConflictCode.CLUSTER_NETWORK;
-import static dev.hearth.domain.network.ConflictCode.ON_BROADCAST_ADDRESS;
-import static dev.hearth.domain.network.ConflictCode.ON_NETWORK_ADDRESS;
-import static dev.hearth.domain.network.ConflictCode.OUTSIDE_SUBNET;
-import static dev.hearth.domain.network.ConflictCode.OVERLAP;
-import static dev.hearth.domain.network.ConflictCode.POOL_TOO_SMALL;
-import static dev.hearth.domain.network.ConflictCode.TRAEFIK_OUTSIDE_POOL;
+import static dev.hearth.domain.network.AddressConflictCode.CLUSTER_NETWORK;
+import static dev.hearth.domain.network.AddressConflictCode.ON_BROADCAST_ADDRESS;
+import static dev.hearth.domain.network.AddressConflictCode.ON_NETWORK_ADDRESS;
+import static dev.hearth.domain.network.AddressConflictCode.OUTSIDE_SUBNET;
+import static dev.hearth.domain.network.AddressConflictCode.OVERLAP;
+import static dev.hearth.domain.network.AddressConflictCode.POOL_TOO_SMALL;
+import static dev.hearth.domain.network.AddressConflictCode.TRAEFIK_OUTSIDE_POOL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,12 +71,12 @@ class AddressConflictDetectorTest {
         "DHCP, 192.168.5.150-192.168.5.199, VIP, VIP, ,",
         "DHCP, 192.168.5.250-192.168.6.9, DHCP, SUBNET, OUTSIDE_SUBNET, 192.168.6.0-192.168.6.9"
     })
-    void movingOneOwnerCausesOneConflict(
+    void changingOneAddressCausesExactlyOneConflict(
             AddressOwner.Kind moved,
             String to,
             AddressOwner.Kind owner,
             AddressOwner.Kind other,
-            ConflictCode code,
+            AddressConflictCode code,
             String addresses) {
         List<AddressConflict> found = withMovedOwner(moved, to).conflicts();
         if (code == null) {
@@ -251,7 +251,7 @@ class AddressConflictDetectorTest {
     }
 
     @Test
-    void reportsEachPairOfExistingOwnersOnce() {
+    void reportsAtMostOneConflictPerPairOfOwners() {
         PropertyTests.forAll(1_500, random -> {
             AddressClaims claims = RandomLans.arbitraryClaims(random, 16);
             Set<AddressOwner> owners = Stream.concat(
@@ -346,7 +346,7 @@ class AddressConflictDetectorTest {
 
     private static void addIf(
             boolean condition,
-            ConflictCode code,
+            AddressConflictCode code,
             AddressOwner owner,
             AddressOwner other,
             Ipv4 address,
@@ -370,7 +370,7 @@ class AddressConflictDetectorTest {
                         .conflicts());
         assertEquals(
                 List.of(new AddressConflict(
-                        ConflictCode.OVERLAP,
+                        AddressConflictCode.OVERLAP,
                         AddressOwner.VIP,
                         AddressOwner.RESERVED,
                         AddressRange.of("192.168.5.200"))),
@@ -385,11 +385,11 @@ class AddressConflictDetectorTest {
                 new TreeMap<>(),
                 AddressRange.of("192.168.5.140-229"));
         AddressPlan plan = AddressPlanner.suggest(lan, 10).orElseThrow();
-        assertEquals(Ipv4.of("192.168.5.240"), plan.vip(), "a proposal keeps clear of it");
+        assertEquals(Ipv4.of("192.168.5.240"), plan.vip(), "the suggestion must avoid the reserved range");
         assertEquals(
                 AddressRange.of("192.168.5.100-139"),
-                DhcpAdvice.of(plan).orElseThrow().recommended(),
-                "and the router is to do so too");
+                DhcpRangeAdvice.of(plan).orElseThrow().recommended(),
+                "the recommended DHCP range must avoid the reserved range");
     }
 
     private static Set<Ipv4> addresses(AddressRange range) {

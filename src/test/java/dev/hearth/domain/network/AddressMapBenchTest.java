@@ -24,7 +24,7 @@ class AddressMapBenchTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 250, 5_000})
     @SuppressWarnings("SystemOut")
-    void measuresMapOfSlash16(int nodes) {
+    void measuresTimeToBuildMapOfSlash16Subnet(int nodes) {
         AddressClaims claims = claims(nodes);
         Timings map = measure(() -> {
             AddressMap built = AddressMap.of(claims);
@@ -64,7 +64,7 @@ class AddressMapBenchTest {
             }
         }
         if (sum == 0) {
-            throw new AssertionError("the work was optimised away");
+            throw new AssertionError("the JIT compiler optimized the measured code away");
         }
         Arrays.sort(timings.wallTime);
         Arrays.sort(timings.cpuTime);

@@ -31,7 +31,7 @@ class AddressPlannerTest {
         "192.168.5.0/24, 192.168.5.200, , 4, 192.168.5.250, 192.168.5.251-192.168.5.254",
         "192.168.5.0/24, 192.168.5.15, 192.168.5.16-192.168.5.254, 20, 192.168.5.1, 192.168.5.2-192.168.5.14",
         "192.168.5.0/24, 192.168.5.25, 192.168.5.26-192.168.5.254, 20, 192.168.5.4, 192.168.5.5-192.168.5.24",
-        // A FRITZ!Box with an unknown DHCP range. Its VPN clients follow that range.
+        // A FRITZ!Box router with an unknown DHCP range. It assigns the IPs right after that range to its VPN clients.
         "192.168.178.0/24, 192.168.178.1, , 20, 192.168.178.230, 192.168.178.231-192.168.178.250",
         "192.168.178.0/24, 192.168.178.1, 192.168.178.20-192.168.178.200, 20, 192.168.178.230, 192.168.178.231-192.168.178.250",
         "192.168.178.0/24, 192.168.178.1, 192.168.178.20-192.168.178.99, 20, 192.168.178.200, 192.168.178.201-192.168.178.220",
@@ -107,7 +107,7 @@ class AddressPlannerTest {
                                 || claim.addresses().contains(plan.vip())));
             });
         });
-        assertTrue(suggested[0] > 100, () -> "too few proposals to show anything: " + suggested[0]);
+        assertTrue(suggested[0] > 100, () -> "too few suggestions for a meaningful test: " + suggested[0]);
     }
 
     @Test
@@ -152,7 +152,7 @@ class AddressPlannerTest {
                 assertEquals(before.get().pool(), after.pool());
             }
         });
-        assertTrue(suggested[0] > 500, () -> "too few proposals to show anything: " + suggested[0]);
+        assertTrue(suggested[0] > 500, () -> "too few suggestions for a meaningful test: " + suggested[0]);
     }
 
     @Test

@@ -82,7 +82,7 @@ class CidrTest {
     }
 
     @Test
-    void halvesPartitionSubnet() {
+    void twoHalvesCoverSubnetWithoutOverlap() {
         PropertyTests.forAll(300, random -> {
             Cidr whole = Cidr.containing(new Ipv4(random.nextLong(Ipv4.MAX + 1)), random.nextInt(32));
             Cidr low = Cidr.containing(whole.first(), whole.prefix() + 1);

@@ -27,7 +27,7 @@ class NetworkScanResultTest {
         DiscoveredDevice another = named.merge(NetworkScanResult.of(List.of(device(60, "bb:bb:bb:bb:bb:bb", ""))))
                 .findDevice(ADDRESS)
                 .orElseThrow();
-        assertEquals("", another.name(), "another machine has another name");
+        assertEquals("", another.name(), "a device with a different MAC address must not inherit the name");
         assertEquals(
                 NOON.plusSeconds(60),
                 NetworkScanResult.of(List.of(device(60, "", "")))
@@ -49,7 +49,7 @@ class NetworkScanResultTest {
                 before.afterScan(List.of(ADDRESS.plus(1)), NetworkScanResult.NONE)
                         .findDevice(ADDRESS)
                         .isPresent(),
-                "nobody looked for it");
+                "a device whose IP was not scanned must be kept");
         assertEquals(
                 new DhcpLease(ADDRESS, Optional.empty()),
                 before.afterScan(List.of(ADDRESS), NetworkScanResult.NONE)
@@ -60,12 +60,12 @@ class NetworkScanResultTest {
     }
 
     @Test
-    void scansWholeSmallSubnetAndOnlyClaimsOfLargeOne() {
+    void scansAllOfSmallSubnetButOnlyNearKnownAddressesInLargeOne() {
         AddressClaims small = new AddressClaims(
                 Cidr.of("192.168.1.0/24"), List.of(AddressClaim.of(AddressOwner.DESKTOP, Ipv4.of("192.168.1.50"))));
         List<Ipv4> all = NetworkScanTargets.of(small);
         assertEquals(253, all.size());
-        assertFalse(all.contains(Ipv4.of("192.168.1.50")), "whoever asks");
+        assertFalse(all.contains(Ipv4.of("192.168.1.50")), "the workstation must not scan itself");
         assertEquals(
                 1022,
                 NetworkScanTargets.of(new AddressClaims(Cidr.of("10.0.0.0/22"), List.of()))
@@ -80,7 +80,7 @@ class NetworkScanResultTest {
         assertEquals(33 + 16 + 54 + 16 + 257 + 16, nearClaims.size());
         assertTrue(
                 nearClaims.contains(Ipv4.of("10.0.64.0")) && !nearClaims.contains(Ipv4.of("10.0.66.0")),
-                "new machines are at the beginning of the DHCP range");
+                "only the start of the DHCP range, where new devices appear, must be scanned");
         assertTrue(nearClaims.contains(Ipv4.of("10.0.9.26")) && !nearClaims.contains(Ipv4.of("10.0.9.27")));
         assertFalse(nearClaims.contains(Ipv4.of("10.0.255.255")), "nobody's");
         List<Ipv4> withWorkstation =
@@ -90,7 +90,7 @@ class NetworkScanResultTest {
                 withWorkstation.contains(Ipv4.of("10.0.3.0"))
                         && withWorkstation.contains(Ipv4.of("10.0.3.255"))
                         && !withWorkstation.contains(Ipv4.of("10.0.3.77")),
-                "what is near whoever asks");
+                "the workstation's /24 must be scanned, except for its own IP");
     }
 
     private static DiscoveredDevice device(int second, String mac, String name, Integer... ports) {

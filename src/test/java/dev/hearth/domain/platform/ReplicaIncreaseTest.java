@@ -71,7 +71,7 @@ class ReplicaIncreaseTest {
                         found.getFirst()
                                 .applyTo(Map.of("apps/blog/db.yaml", DATABASE))
                                 .get("apps/blog/db.yaml")),
-                "and is not offered again");
+                "an applied increase must not be suggested again");
     }
 
     @Test
@@ -93,7 +93,7 @@ class ReplicaIncreaseTest {
                         .getFirst()
                         .applyTo(Map.of("a.yml", setting))
                         .get("a.yml"),
-                "with the ends of its lines");
+                "CRLF line endings must be preserved");
     }
 
     @ParameterizedTest

@@ -25,8 +25,9 @@ class AvailableUpgradeTest {
     }
 
     /**
-     * If the newest k3s has another minor version or the nodes are already newer, k3s stays and the other components
-     * are upgraded. Nodes on two minor versions cannot be upgraded.
+     * If the newest k3s is of another minor version, or the nodes already run a newer one, k3s is left as it is and
+     * only the other components are upgraded. A cluster whose nodes run two different minor versions cannot be
+     * upgraded.
      */
     @ParameterizedTest
     @CsvSource({
@@ -59,7 +60,9 @@ class AvailableUpgradeTest {
                 releases("v1.36.3+k3s1", "v1.0.0", "v3.1.0"), releases("v1.37.0+k3s1", "v1.0.0", "v3.1.0"), true);
         assertEquals(Map.of(), upgrade.upgradesFrom(Set.of("v1.36.3+k3s1")));
         assertEquals(
-                "v1.37.0+k3s1", upgrade.selectK3sTarget(Set.of("v1.36.3+k3s1")).version(), "what is refused is named");
+                "v1.37.0+k3s1",
+                upgrade.selectK3sTarget(Set.of("v1.36.3+k3s1")).version(),
+                "the unsupported version is still selected, so that the error can name it");
     }
 
     @Test

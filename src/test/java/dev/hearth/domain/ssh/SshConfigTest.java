@@ -184,7 +184,9 @@ class SshConfigTest {
                         false),
                 parsed.resolve("pi2"));
         assertEquals(
-                "everybody@pi2.home.arpa:2299", parsed.resolve("gate").jump(), "two that lead through each other end");
+                "everybody@pi2.home.arpa:2299",
+                parsed.resolve("gate").jump(),
+                "resolution terminates for two hosts that are each other's jump host");
         assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), parsed.resolve("pi3"));
         assertEquals(
                 List.of("Match !host pi3 user bob", "match exec \"test -e /tmp/away\""), parsed.unsupportedMatches());

@@ -36,14 +36,14 @@ class EnginePropertyTest {
     private static final class Scenario {
         final Random random;
         final List<StepInfo> infos;
-        final FakeEnvironment environment;
+        final FakeTargetSystem environment;
         final Plan plan;
         final RunLimits limits;
 
         Scenario(int seed, int size) {
             random = new Random(seed);
             infos = RandomPlans.infos(random, size > 0 ? size : 1 + random.nextInt(40));
-            environment = new FakeEnvironment(random, infos);
+            environment = new FakeTargetSystem(random, infos);
             plan = environment.plan(infos, random.nextBoolean());
             limits = new RunLimits(1 + random.nextInt(8), Duration.ofMinutes(2));
         }
@@ -82,7 +82,7 @@ class EnginePropertyTest {
             assertEquals(
                     scenario.infos.size(),
                     scenario.runAndAssertSuccess().count(StepStatus.SATISFIED),
-                    "the second run finds all of it done");
+                    "the second run finds every step satisfied");
         });
     }
 
@@ -130,7 +130,8 @@ class EnginePropertyTest {
     }
 
     /**
-     * The process dies during a journal write. No further change takes effect, and only the earlier entries survive.
+     * Simulates the process dying during a journal write. No further change takes effect, and only the earlier entries
+     * survive.
      */
     @Test
     void resumesAfterCrashAtAnyEvent() {
@@ -148,7 +149,7 @@ class EnginePropertyTest {
                     assertEquals(
                             StepStatus.SATISFIED,
                             finalState.status(ordinal),
-                            "what the journal says is done needs no second act");
+                            "a step that the journal records as done is not applied again");
                 }
             }
         });
@@ -156,10 +157,10 @@ class EnginePropertyTest {
 
     private static final class CrashingJournal implements Journal {
         private final InMemoryJournal delegate = new InMemoryJournal();
-        private final FakeEnvironment environment;
+        private final FakeTargetSystem environment;
         private int remaining;
 
-        CrashingJournal(int remaining, FakeEnvironment environment) {
+        CrashingJournal(int remaining, FakeTargetSystem environment) {
             this.remaining = remaining;
             this.environment = environment;
         }

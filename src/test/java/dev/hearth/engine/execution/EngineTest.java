@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -75,7 +75,7 @@ class EngineTest {
                 TestStep.satisfied("a"),
                 TestStep.of(
                         "b",
-                        context -> new ProbeResult.Needed(Message.EMPTY, List.of()),
+                        context -> new ProbeResult.Needed(LocalizableMessage.EMPTY, List.of()),
                         context -> applyCount.incrementAndGet()));
         RunHandle run = engine.start(plan, RunEvent.Mode.APPLY, journal, received::add, line -> {});
         assertEquals(RunEvent.Outcome.FAILED, run.await());
@@ -134,12 +134,12 @@ class EngineTest {
         TestStep drifted = TestStep.of(
                 "a",
                 context -> applyCount.get() > 0
-                        ? ProbeResult.satisfied(Message.verbatim("x"))
-                        : new ProbeResult.Drifted(Message.verbatim("x=2"), repair),
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                        : new ProbeResult.Drifted(LocalizableMessage.verbatim("x=2"), repair),
                 context -> applyCount.incrementAndGet());
         RunState dry = run(RunEvent.Mode.DRY_RUN, drifted);
         assertEquals(
-                new StepState.Work(0, Message.verbatim("x=2"), repair, true, ""),
+                new StepState.Work(0, LocalizableMessage.verbatim("x=2"), repair, true, ""),
                 step(dry, "a").work());
         assertEquals(0, applyCount.get());
         received.clear();
@@ -149,7 +149,7 @@ class EngineTest {
         assertEquals(RunEvent.Outcome.READY, run.await());
         assertEquals(StepStatus.DONE, step(run.state(), "a").status());
         assertEquals(
-                new StepState.Work(1, Message.verbatim("x=2"), repair, false, ""),
+                new StepState.Work(1, LocalizableMessage.verbatim("x=2"), repair, false, ""),
                 step(run.state(), "a").work());
     }
 
@@ -170,7 +170,7 @@ class EngineTest {
     }
 
     @Test
-    void orderingEdgeIgnoresFailureUnlessStepReliesOnIt() throws Exception {
+    void orderingOnlyEdgeIgnoresFailedDependencyUnlessStepRequiresItsSuccess() throws Exception {
         Problem taken = Problem.blocking(ProblemCode.API_NOT_KUBERNETES, java.util.Map.of("address", "10.0.0.1:6443"));
         TestStep failing =
                 TestStep.of("a", context -> new ProbeResult.Impossible(taken), context -> applyCount.incrementAndGet());
@@ -178,12 +178,13 @@ class EngineTest {
                 RunEvent.Mode.APPLY,
                 failing,
                 TestStep.satisfied("b", "a"),
-                withOrderingEdges("goes-on", context -> ProbeResult.satisfied(Message.verbatim("there")), "a", "b"),
+                withOrderingEdges(
+                        "goes-on", context -> ProbeResult.satisfied(LocalizableMessage.verbatim("there")), "a", "b"),
                 withOrderingEdges(
                         "relies",
                         context -> {
                             context.requireSucceeded(StepId.of("b"));
-                            return ProbeResult.satisfied(Message.verbatim("there"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                         },
                         "b"),
                 TestStep.satisfied("after", "relies"));
@@ -211,19 +212,20 @@ class EngineTest {
                 TestStep.of(
                         "a",
                         context -> applied.get() == 0
-                                ? ProbeResult.needed(Message.verbatim("no token"))
-                                : new ProbeResult.Satisfied(StepOutputs.of(TOKEN, "t1"), Message.verbatim("has token")),
+                                ? ProbeResult.needed(LocalizableMessage.verbatim("no token"))
+                                : new ProbeResult.Satisfied(
+                                        StepOutputs.of(TOKEN, "t1"), LocalizableMessage.verbatim("has token")),
                         context -> applied.incrementAndGet()),
                 new TestStep(
                         TestStep.info("b", "a"),
                         context -> {
                             read.set(context.require(TOKEN));
-                            return ProbeResult.satisfied(Message.verbatim("read"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("read"));
                         },
                         context -> {}));
         assertEquals("t1", read.get());
         assertEquals(RunEvent.Outcome.READY, state.outcome().orElseThrow());
-        assertFalse(journal.read().toString().contains("t1"), "outputs stay out of the journal");
+        assertFalse(journal.read().toString().contains("t1"), "step outputs are not written to the journal");
     }
 
     @Test
@@ -232,7 +234,7 @@ class EngineTest {
                 RunEvent.Mode.APPLY,
                 TestStep.of(
                         "a",
-                        context -> ProbeResult.satisfied(Message.verbatim(context.require(TOKEN))),
+                        context -> ProbeResult.satisfied(LocalizableMessage.verbatim(context.require(TOKEN))),
                         context -> {}));
         assertEquals(
                 ProblemCode.UNEXPECTED, step(state, "a").problem().orElseThrow().code());
@@ -245,7 +247,7 @@ class EngineTest {
                 TestStep.needingApply("a"),
                 new TestStep(
                         TestStep.info("b", "a"),
-                        context -> ProbeResult.satisfied(Message.verbatim(context.require(TOKEN))),
+                        context -> ProbeResult.satisfied(LocalizableMessage.verbatim(context.require(TOKEN))),
                         context -> {}),
                 new TestStep(
                         TestStep.info("c", "b"),
@@ -258,7 +260,7 @@ class EngineTest {
     }
 
     @Test
-    void reportsTransientFailureAfterPendingStepAsUnknownInDryRun() throws Exception {
+    void dryRunReportsTransientFailureAsUnknownWhenDependencyWouldMakeChange() throws Exception {
         RunState state = run(
                 RunEvent.Mode.DRY_RUN,
                 TestStep.needingApply("start-api"),
@@ -274,7 +276,7 @@ class EngineTest {
     }
 
     @Test
-    void reportsUnexpectedThrowableWithStableCode() throws Exception {
+    void reportsUnexpectedThrowableWithStableProblemCode() throws Exception {
         List<String> codes = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             received.clear();
@@ -282,9 +284,12 @@ class EngineTest {
             RunHandle run = new Engine(new VirtualTimeClock(), RunLimits.defaults())
                     .start(
                             TestStep.plan(
-                                    TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("x")), context -> {
-                                        throw new StackOverflowError("played");
-                                    }),
+                                    TestStep.of(
+                                            "a",
+                                            context -> ProbeResult.needed(LocalizableMessage.verbatim("x")),
+                                            context -> {
+                                                throw new StackOverflowError("played");
+                                            }),
                                     TestStep.needingApply("b")),
                             RunEvent.Mode.APPLY,
                             runJournal,
@@ -311,8 +316,8 @@ class EngineTest {
                         context -> {
                             Thread.currentThread().interrupt();
                             return probeCount.incrementAndGet() > 3
-                                    ? ProbeResult.satisfied(Message.verbatim("x"))
-                                    : ProbeResult.needed(Message.verbatim("not yet"));
+                                    ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                                    : ProbeResult.needed(LocalizableMessage.verbatim("not yet"));
                         },
                         context -> {
                             Thread.currentThread().interrupt();
@@ -331,10 +336,10 @@ class EngineTest {
                         journal,
                         entry -> {
                             calls.incrementAndGet();
-                            throw new AssertionError("a broken listener");
+                            throw new AssertionError("simulated listener failure");
                         },
                         line -> {
-                            throw new IllegalStateException("a broken log");
+                            throw new IllegalStateException("simulated log failure");
                         });
         assertEquals(RunEvent.Outcome.READY, run.await());
         assertEquals(1, calls.get());
@@ -346,13 +351,13 @@ class EngineTest {
         TestStep logging = TestStep.of(
                 "a",
                 context -> {
-                    context.log(Message.verbatim("looking"));
-                    return ProbeResult.satisfied(Message.verbatim("x"));
+                    context.log(LocalizableMessage.verbatim("looking"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("x"));
                 },
                 context -> {});
         RunHandle run = new Engine(new VirtualTimeClock(), RunLimits.defaults())
                 .start(TestStep.plan(logging), RunEvent.Mode.APPLY, journal, received::add, line -> {
-                    throw new IllegalStateException("a broken log");
+                    throw new IllegalStateException("simulated log failure");
                 });
         assertEquals(RunEvent.Outcome.READY, run.await());
     }
@@ -364,16 +369,16 @@ class EngineTest {
         TestStep uploading = TestStep.of(
                 "a",
                 context -> applyCount.get() > 0
-                        ? ProbeResult.satisfied(Message.verbatim("x"))
-                        : ProbeResult.needed(Message.verbatim("x")),
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                        : ProbeResult.needed(LocalizableMessage.verbatim("x")),
                 context -> {
                     for (int percent = 0; percent <= 100; percent++) {
-                        context.reportProgress(percent / 100.0, Message.verbatim(percent + " of 100 MB"));
+                        context.reportProgress(percent / 100.0, LocalizableMessage.verbatim(percent + " of 100 MB"));
                     }
                     lateThread.set(Thread.startVirtualThread(() -> {
                         try {
                             ended.await();
-                            context.reportProgress(0.5, Message.verbatim("late"));
+                            context.reportProgress(0.5, LocalizableMessage.verbatim("late"));
                         } catch (InterruptedException e) {
                             throw new IllegalStateException(e);
                         }
@@ -390,7 +395,7 @@ class EngineTest {
                 .toList();
         assertEquals(List.of("0 of 100 MB", "100 of 100 MB"), notes);
         assertEquals(
-                new StepState.Progress(1, Message.verbatim("100 of 100 MB")),
+                new StepState.Progress(1, LocalizableMessage.verbatim("100 of 100 MB")),
                 step(state, "a").progress());
     }
 

@@ -3,7 +3,7 @@ package dev.hearth.engine.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
@@ -52,7 +52,11 @@ class RetryPolicyTest {
 
     private static RetryPolicy retryPolicy(Duration timeout) {
         return new RetryPolicy(
-                Message.verbatim("https://vip:6443/ping"), Duration.ofMillis(500), Duration.ofSeconds(5), timeout, 4);
+                LocalizableMessage.verbatim("https://vip:6443/ping"),
+                Duration.ofMillis(500),
+                Duration.ofSeconds(5),
+                timeout,
+                4);
     }
 
     private List<RunEvent.StepVerifying> pollEvents() {
@@ -68,8 +72,8 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 6
-                                ? ProbeResult.satisfied(Message.verbatim("pong"))
-                                : ProbeResult.needed(Message.verbatim("refused")),
+                                ? ProbeResult.satisfied(LocalizableMessage.verbatim("pong"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("refused")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
         assertEquals(StepStatus.DONE, step.status());
@@ -105,7 +109,7 @@ class RetryPolicyTest {
                                     "a",
                                     context -> {
                                         correction.set(probeCount.incrementAndGet() > 2 ? offset : Duration.ZERO);
-                                        return ProbeResult.needed(Message.verbatim("starting"));
+                                        return ProbeResult.needed(LocalizableMessage.verbatim("starting"));
                                     },
                                     context -> {})
                             .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))),
@@ -125,8 +129,8 @@ class RetryPolicyTest {
                                 clock.sleep(Duration.ofHours(8));
                             }
                             return probeNumber > 6
-                                    ? ProbeResult.satisfied(Message.verbatim("pong"))
-                                    : ProbeResult.needed(Message.verbatim("silent"));
+                                    ? ProbeResult.satisfied(LocalizableMessage.verbatim("pong"))
+                                    : ProbeResult.needed(LocalizableMessage.verbatim("silent"));
                         },
                         context -> {})
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
@@ -137,7 +141,7 @@ class RetryPolicyTest {
     void timesOutAndReportsLastStatus() throws Exception {
         StepState step = run(TestStep.of(
                         "a",
-                        context -> ProbeResult.needed(Message.verbatim(
+                        context -> ProbeResult.needed(LocalizableMessage.verbatim(
                                 "Ready=False " + (probeCount.incrementAndGet() > 10 ? "late" : "early"))),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofMillis(7200))));
@@ -147,7 +151,7 @@ class RetryPolicyTest {
                 Map.of("step", "a", "polled", "https://vip:6443/ping", "answer", "Ready=False late", "limit", "7 s"),
                 problem.args());
         assertEquals(Duration.ofMillis(7200), elapsed());
-        assertEquals(1 + 16, probeCount.get(), "once before the act, then at 0, 0.5 … 7.0 and at 7.2 s");
+        assertEquals(1 + 16, probeCount.get(), "one probe before the apply, then at 0, 0.5 … 7.0 s and at 7.2 s");
     }
 
     @Test
@@ -155,8 +159,8 @@ class RetryPolicyTest {
         run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 2
-                                ? ProbeResult.satisfied(Message.verbatim("1/1 ready"))
-                                : ProbeResult.needed(Message.verbatim("https://vip:6443/ping silent")),
+                                ? ProbeResult.satisfied(LocalizableMessage.verbatim("1/1 ready"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("https://vip:6443/ping silent")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(
@@ -173,8 +177,8 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 1
-                                ? new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect)
-                                : ProbeResult.needed(Message.verbatim("absent")),
+                                ? new ProbeResult.Stalled(LocalizableMessage.verbatim("0/1 ready"), suspect)
+                                : ProbeResult.needed(LocalizableMessage.verbatim("absent")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(suspect, step.problem().orElseThrow());
@@ -187,8 +191,9 @@ class RetryPolicyTest {
                         "a",
                         context -> probeCount.incrementAndGet() < 4
                                 ? new ProbeResult.Stalled(
-                                        Message.verbatim("0/1 ready"), EngineTest.TestProblems.transientProblem())
-                                : ProbeResult.needed(Message.verbatim("1/2 ready")),
+                                        LocalizableMessage.verbatim("0/1 ready"),
+                                        EngineTest.TestProblems.transientProblem())
+                                : ProbeResult.needed(LocalizableMessage.verbatim("1/2 ready")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
@@ -201,12 +206,12 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> switch (probeCount.incrementAndGet()) {
-                            case 1 -> ProbeResult.needed(Message.verbatim("absent"));
-                            case 2, 3 -> new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect);
-                            case 4 -> ProbeResult.needed(Message.verbatim("0/1 ready"));
+                            case 1 -> ProbeResult.needed(LocalizableMessage.verbatim("absent"));
+                            case 2, 3 -> new ProbeResult.Stalled(LocalizableMessage.verbatim("0/1 ready"), suspect);
+                            case 4 -> ProbeResult.needed(LocalizableMessage.verbatim("0/1 ready"));
                             case 5 ->
                                 throw EngineTest.TestProblems.transientProblem().asException();
-                            default -> ProbeResult.satisfied(Message.verbatim("1/1 ready"));
+                            default -> ProbeResult.satisfied(LocalizableMessage.verbatim("1/1 ready"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -224,10 +229,10 @@ class RetryPolicyTest {
         run(TestStep.of(
                         "a",
                         context -> switch (probeCount.incrementAndGet()) {
-                            case 1 -> ProbeResult.needed(Message.verbatim("absent"));
-                            case 2 -> ProbeResult.needed(Message.verbatim("0/1 ready"));
-                            case 3 -> new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect);
-                            default -> ProbeResult.satisfied(Message.verbatim("1/1 ready"));
+                            case 1 -> ProbeResult.needed(LocalizableMessage.verbatim("absent"));
+                            case 2 -> ProbeResult.needed(LocalizableMessage.verbatim("0/1 ready"));
+                            case 3 -> new ProbeResult.Stalled(LocalizableMessage.verbatim("0/1 ready"), suspect);
+                            default -> ProbeResult.satisfied(LocalizableMessage.verbatim("1/1 ready"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -246,7 +251,7 @@ class RetryPolicyTest {
                             if (probeCount.incrementAndGet() > 1) {
                                 throw EngineTest.TestProblems.transientProblem().asException();
                             }
-                            return ProbeResult.needed(Message.verbatim("x"));
+                            return ProbeResult.needed(LocalizableMessage.verbatim("x"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -255,14 +260,14 @@ class RetryPolicyTest {
     }
 
     @Test
-    void reportsStatusOnChangeAndOncePerSecond() throws Exception {
+    void reportsStatusWhenItChangesAndOncePerSecond() throws Exception {
         run(TestStep.of(
                         "a",
                         context -> {
                             int probeNumber = probeCount.incrementAndGet();
                             return probeNumber > 8
-                                    ? ProbeResult.satisfied(Message.verbatim("x"))
-                                    : ProbeResult.needed(Message.verbatim(probeNumber > 4 ? "two" : "one"));
+                                    ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                                    : ProbeResult.needed(LocalizableMessage.verbatim(probeNumber > 4 ? "two" : "one"));
                         },
                         context -> {})
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
@@ -283,8 +288,8 @@ class RetryPolicyTest {
                                 throw EngineTest.TestProblems.transientProblem().asException();
                             }
                             return probeNumber == 1
-                                    ? ProbeResult.needed(Message.verbatim("x"))
-                                    : ProbeResult.satisfied(Message.verbatim("back"));
+                                    ? ProbeResult.needed(LocalizableMessage.verbatim("x"))
+                                    : ProbeResult.satisfied(LocalizableMessage.verbatim("back"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
@@ -292,8 +297,8 @@ class RetryPolicyTest {
         assertEquals(
                 new StepState.Poll(
                         3,
-                        Message.verbatim("https://vip:6443/ping"),
-                        Message.verbatim("ssh-connection-lost"),
+                        LocalizableMessage.verbatim("https://vip:6443/ping"),
+                        LocalizableMessage.verbatim("ssh-connection-lost"),
                         Duration.ofSeconds(1)),
                 step.poll());
     }
@@ -306,7 +311,7 @@ class RetryPolicyTest {
                     if (probeCount.incrementAndGet() > 1) {
                         throw EngineTest.TestProblems.permanentFailure();
                     }
-                    return ProbeResult.needed(Message.verbatim("x"));
+                    return ProbeResult.needed(LocalizableMessage.verbatim("x"));
                 },
                 context -> applyCount.incrementAndGet()));
         assertEquals(
@@ -346,8 +351,8 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> applyCount.get() == 4
-                                ? ProbeResult.satisfied(Message.verbatim("x"))
-                                : ProbeResult.needed(Message.verbatim("missing")),
+                                ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("missing")),
                         context -> {
                             if (applyCount.incrementAndGet() < 4) {
                                 throw EngineTest.TestProblems.transientProblem().asException();
@@ -361,11 +366,12 @@ class RetryPolicyTest {
 
     @Test
     void failsWithLastProblemAfterMaxAttempts() throws Exception {
-        StepState step = run(TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("missing")), context -> {
-                    applyCount.incrementAndGet();
-                    throw EngineTest.TestProblems.transientProblem().asException();
-                })
-                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        StepState step =
+                run(TestStep.of("a", context -> ProbeResult.needed(LocalizableMessage.verbatim("missing")), context -> {
+                            applyCount.incrementAndGet();
+                            throw EngineTest.TestProblems.transientProblem().asException();
+                        })
+                        .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
         assertEquals(EngineTest.TestProblems.transientProblem(), step.problem().orElseThrow());
         assertEquals(4, applyCount.get());
     }
@@ -374,8 +380,8 @@ class RetryPolicyTest {
     void doesNotRetryNonTransientFailures() throws Exception {
         for (RetryHint retry : List.of(RetryHint.NEVER, RetryHint.AFTER_FIX)) {
             applyCount.set(0);
-            StepState step =
-                    run(TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("missing")), context -> {
+            StepState step = run(
+                    TestStep.of("a", context -> ProbeResult.needed(LocalizableMessage.verbatim("missing")), context -> {
                         applyCount.incrementAndGet();
                         throw EngineTest.TestProblems.transientProblem()
                                 .withRetry(retry)

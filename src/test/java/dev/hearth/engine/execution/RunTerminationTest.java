@@ -4,7 +4,7 @@ package dev.hearth.engine.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -53,8 +53,8 @@ class RunTerminationTest {
         return TestStep.of(
                 "a",
                 context -> done.get()
-                        ? ProbeResult.satisfied(Message.verbatim("there"))
-                        : ProbeResult.needed(Message.verbatim("missing")),
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("there"))
+                        : ProbeResult.needed(LocalizableMessage.verbatim("missing")),
                 context -> {
                     applyStarted.countDown();
                     applyFunction.apply(context);
@@ -109,11 +109,11 @@ class RunTerminationTest {
         assertEquals(RunEvent.Outcome.CANCELLED, run.await());
         assertEquals(StepStatus.CANCELLED, status(run, "a"));
         assertEquals(StepStatus.CANCELLED, status(run, "b"));
-        assertTrue(cleanedUp.get(), "the engine waits until the step has tidied up");
+        assertTrue(cleanedUp.get(), "the engine waits until the step has cleaned up");
     }
 
     @Test
-    void reportsCancelledHoweverStepHandlesInterrupt() throws Exception {
+    void reportsCancelledRegardlessOfHowStepHandlesInterrupt() throws Exception {
         for (TestStep.ApplyFunction reaction : List.<TestStep.ApplyFunction>of(
                 context -> {
                     throw EngineTest.TestProblems.permanentFailure();
@@ -130,7 +130,8 @@ class RunTerminationTest {
             RunHandle run = start(
                     TestStep.plan(TestStep.of(
                             "a",
-                            context -> ProbeResult.needed(Message.verbatim("look " + probeCount.incrementAndGet())),
+                            context -> ProbeResult.needed(
+                                    LocalizableMessage.verbatim("look " + probeCount.incrementAndGet())),
                             context -> {
                                 entered.countDown();
                                 try {
@@ -145,7 +146,7 @@ class RunTerminationTest {
             run.cancel(RunEvent.CancelMode.NOW);
             assertEquals(RunEvent.Outcome.CANCELLED, run.await());
             assertEquals(StepStatus.CANCELLED, status(run, "a"));
-            assertEquals(1, probeCount.get(), "once told to stop it does not even look again");
+            assertEquals(1, probeCount.get(), "a cancelled step is not probed again");
         }
     }
 
@@ -163,7 +164,7 @@ class RunTerminationTest {
                             // Deliberately ignores the interrupt.
                         }
                     }
-                    context.reportProgress(1, Message.verbatim("late"));
+                    context.reportProgress(1, LocalizableMessage.verbatim("late"));
                     stepFinished.countDown();
                 })),
                 journal,
@@ -186,10 +187,10 @@ class RunTerminationTest {
     }
 
     @Test
-    void failsOnUnrequestedInterrupt() throws Exception {
+    void failsWhenStepIsInterruptedWithoutCancellation() throws Exception {
         RunHandle run = start(
                 TestStep.plan(blockingStep(context -> {
-                    throw new InterruptedException("of its own");
+                    throw new InterruptedException("interrupt that the engine did not request");
                 })),
                 journal,
                 Duration.ofMinutes(1));
@@ -225,7 +226,10 @@ class RunTerminationTest {
             long recorded = full.stored.stream()
                     .filter(entry -> entry.event() instanceof RunEvent.StepActing)
                     .count();
-            assertEquals(recorded, applyCount.get(), "every act was recorded before it began; failing at " + failAt);
+            assertEquals(
+                    recorded,
+                    applyCount.get(),
+                    "every apply must be journaled before it starts; the journal fails at entry " + failAt);
             assertEquals(
                     1,
                     received.stream()
@@ -274,8 +278,8 @@ class RunTerminationTest {
         return new TestStep(
                 TestStep.info(id, after),
                 context -> applied.get()
-                        ? ProbeResult.satisfied(Message.verbatim("x"))
-                        : ProbeResult.needed(Message.verbatim("x")),
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                        : ProbeResult.needed(LocalizableMessage.verbatim("x")),
                 context -> {
                     applyCount.incrementAndGet();
                     applied.set(true);

@@ -4,7 +4,7 @@ package dev.hearth.engine.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
@@ -33,7 +33,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Steps are probed early while the run has changed nothing. Any result other than satisfied is probed again. */
+/**
+ * Tests probing steps before they are scheduled, which happens while the run has changed nothing. A step whose early
+ * result is not "satisfied" is probed again.
+ */
 @Timeout(60)
 class SpeculativeProbeTest {
     private final List<JournalEntry> received = new ArrayList<>();
@@ -72,7 +75,7 @@ class SpeculativeProbeTest {
                 id,
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
     }
@@ -81,7 +84,7 @@ class SpeculativeProbeTest {
     private ProbeResult countProbe() {
         int probeNumber = probeCount.incrementAndGet();
         probed.countDown();
-        return ProbeResult.satisfied(Message.verbatim("look " + probeNumber));
+        return ProbeResult.satisfied(LocalizableMessage.verbatim("look " + probeNumber));
     }
 
     private static String evidence(RunState state, String id) {
@@ -116,8 +119,8 @@ class SpeculativeProbeTest {
                 context -> {
                     probed.await();
                     return applied[0]
-                            ? ProbeResult.satisfied(Message.verbatim("made"))
-                            : ProbeResult.needed(Message.verbatim("missing"));
+                            ? ProbeResult.satisfied(LocalizableMessage.verbatim("made"))
+                            : ProbeResult.needed(LocalizableMessage.verbatim("missing"));
                 },
                 context -> applied[0] = true);
         RunState state = run(
@@ -128,7 +131,7 @@ class SpeculativeProbeTest {
         // One or both of b and c were probed early. Both are probed again when scheduled, in order.
         assertEquals(probeCount.get() - 1, Integer.parseInt(evidence(state, "b").substring("look ".length())));
         assertEquals("look " + probeCount.get(), evidence(state, "c"));
-        assertTrue(probeCount.get() >= 3, "looked at " + probeCount);
+        assertTrue(probeCount.get() >= 3, "probe count: " + probeCount);
     }
 
     @Test
@@ -138,7 +141,8 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     probed.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
+                    return new ProbeResult.Satisfied(
+                            StepOutputs.of(key, "hello"), LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
         RunState state = run(
@@ -147,8 +151,8 @@ class SpeculativeProbeTest {
                         "finds",
                         context -> {
                             countProbe();
-                            return ProbeResult.satisfied(
-                                    Message.verbatim(context.find(key).orElse("nothing")));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim(
+                                    context.find(key).orElse("nothing")));
                         },
                         context -> {},
                         "a"),
@@ -156,7 +160,7 @@ class SpeculativeProbeTest {
                         "requires",
                         context -> {
                             countProbe();
-                            return ProbeResult.satisfied(Message.verbatim(context.require(key)));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim(context.require(key)));
                         },
                         context -> {},
                         "a"));
@@ -171,7 +175,8 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     probed.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
+                    return new ProbeResult.Satisfied(
+                            StepOutputs.of(key, "hello"), LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
         List<String> continuedWith = Collections.synchronizedList(new ArrayList<>());
@@ -182,7 +187,7 @@ class SpeculativeProbeTest {
                         context -> {
                             countProbe();
                             continuedWith.add(context.find(key).orElse("nothing"));
-                            return ProbeResult.satisfied(Message.verbatim("there"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                         },
                         context -> {},
                         "a"));
@@ -190,7 +195,7 @@ class SpeculativeProbeTest {
     }
 
     @Test
-    void probesAgainWhenStepReliesOnAnother() throws Exception {
+    void probesAgainWhenProbeRequiresDependencyToHaveSucceeded() throws Exception {
         RunState state = run(
                 blockedUntilProbed("a"),
                 withRecommendedEdge(
@@ -214,14 +219,14 @@ class SpeculativeProbeTest {
                         context -> {
                             countProbe();
                             return applyCount.get() > 0
-                                    ? ProbeResult.satisfied(Message.verbatim("made"))
-                                    : ProbeResult.needed(Message.verbatim("missing"));
+                                    ? ProbeResult.satisfied(LocalizableMessage.verbatim("made"))
+                                    : ProbeResult.needed(LocalizableMessage.verbatim("missing"));
                         },
                         context -> applyCount.incrementAndGet(),
                         "a"));
         assertEquals(StepStatus.DONE, state.step(StepId.of("b")).orElseThrow().status());
         assertEquals(1, applyCount.get());
-        assertEquals(3, probeCount.get(), "early, at its turn, after the act");
+        assertEquals(3, probeCount.get(), "one speculative probe, one regular probe and one after the apply");
     }
 
     @Test
@@ -233,9 +238,9 @@ class SpeculativeProbeTest {
                         context -> {
                             countProbe();
                             if (probeCount.get() == 1) {
-                                throw new AssertionError("too early");
+                                throw new AssertionError("simulated failure of the speculative probe");
                             }
-                            return ProbeResult.satisfied(Message.verbatim("there"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                         },
                         context -> {},
                         "a"));
@@ -251,7 +256,7 @@ class SpeculativeProbeTest {
                 context -> {
                     order.add("login");
                     loggedIn.countDown();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
         TestStep facts = TestStep.of(
@@ -266,7 +271,7 @@ class SpeculativeProbeTest {
                 "other",
                 context -> {
                     loggedIn.await();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
         run(
@@ -277,14 +282,14 @@ class SpeculativeProbeTest {
                         "both",
                         context -> {
                             order.add("both");
-                            return ProbeResult.satisfied(Message.verbatim("there"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                         },
                         context -> {},
                         "facts",
                         "login",
                         "other"));
         assertEquals("login", order.getFirst());
-        assertEquals(List.of("both", "facts", "login"), order.stream().sorted().toList(), "each once");
+        assertEquals(List.of("both", "facts", "login"), order.stream().sorted().toList(), "each step is probed once");
     }
 
     @Test
@@ -308,12 +313,13 @@ class SpeculativeProbeTest {
                 "slow",
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {},
                 "login");
         RunState state = run(
-                TestStep.of("login", context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {}),
+                TestStep.of(
+                        "login", context -> ProbeResult.satisfied(LocalizableMessage.verbatim("there")), context -> {}),
                 slow,
                 TestStep.of("behind", context -> countProbe(), context -> {}, "slow")
                         .withLocks(StepLock.node("node1")));
@@ -329,7 +335,8 @@ class SpeculativeProbeTest {
                 "b",
                 context -> {
                     requested.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
+                    return new ProbeResult.Satisfied(
+                            StepOutputs.of(key, "hello"), LocalizableMessage.verbatim("there"));
                 },
                 context -> {},
                 "login");
@@ -337,12 +344,13 @@ class SpeculativeProbeTest {
                 "slow",
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {},
                 "b");
         RunState state = run(
-                TestStep.of("login", context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {}),
+                TestStep.of(
+                        "login", context -> ProbeResult.satisfied(LocalizableMessage.verbatim("there")), context -> {}),
                 producer,
                 slow,
                 TestStep.of(
@@ -351,7 +359,7 @@ class SpeculativeProbeTest {
                             requested.countDown();
                             String value = context.require(key);
                             countProbe();
-                            return ProbeResult.satisfied(Message.verbatim(value));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim(value));
                         },
                         context -> {},
                         "slow"));
@@ -369,7 +377,7 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     two.await();
-                    return ProbeResult.satisfied(Message.verbatim("there"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                 },
                 context -> {});
         List<TestStep> steps = new ArrayList<>(List.of(first));
@@ -386,7 +394,7 @@ class SpeculativeProbeTest {
                                 concurrent.decrementAndGet();
                                 two.countDown();
                             }
-                            return ProbeResult.satisfied(Message.verbatim("there"));
+                            return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
                         },
                         context -> {},
                         "a")));
@@ -405,7 +413,7 @@ class SpeculativeProbeTest {
                 context -> {
                     probeStarted.await();
                     new CountDownLatch(1).await();
-                    return ProbeResult.satisfied(Message.verbatim("never"));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim("never"));
                 },
                 context -> {});
         RunHandle run = start(
@@ -417,7 +425,7 @@ class SpeculativeProbeTest {
                             probeStarted.countDown();
                             try {
                                 new CountDownLatch(1).await();
-                                return ProbeResult.satisfied(Message.verbatim("never"));
+                                return ProbeResult.satisfied(LocalizableMessage.verbatim("never"));
                             } finally {
                                 finishedProbes.incrementAndGet();
                             }
@@ -462,7 +470,7 @@ class SpeculativeProbeTest {
                         context -> {
                             probed.await();
                             return new ProbeResult.Satisfied(
-                                    StepOutputs.of(PredictingStep.KEY, "HELLO"), Message.verbatim("there"));
+                                    StepOutputs.of(PredictingStep.KEY, "HELLO"), LocalizableMessage.verbatim("there"));
                         },
                         context -> {}),
                 PredictedOutput.of(PredictingStep.KEY, value, value::equalsIgnoreCase));
@@ -471,7 +479,7 @@ class SpeculativeProbeTest {
                 context -> {
                     String found = context.require(PredictingStep.KEY);
                     countProbe();
-                    return ProbeResult.satisfied(Message.verbatim(found + " " + probeCount.get()));
+                    return ProbeResult.satisfied(LocalizableMessage.verbatim(found + " " + probeCount.get()));
                 },
                 context -> {},
                 "a");

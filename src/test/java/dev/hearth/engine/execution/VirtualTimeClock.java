@@ -16,7 +16,7 @@ final class VirtualTimeClock implements EngineClock {
     @Override
     public synchronized void sleep(Duration duration) throws InterruptedException {
         if (Thread.interrupted()) {
-            throw new InterruptedException("interrupted before a sleep of " + duration);
+            throw new InterruptedException("Interrupted before sleeping for " + duration);
         }
         now = now.plus(duration);
     }

@@ -20,11 +20,11 @@ class PlanDurationTest {
         assertEquals(Optional.of(stats(Duration.ofMinutes(30))), measured.durationStats(plan.size() - 1));
         assertEquals(plan.info(0), measured.info(0));
         assertEquals(Optional.empty(), measured.durationStats(0));
-        assertEquals(plan.fingerprint(), measured.fingerprint(), "it is the same plan");
+        assertEquals(plan.fingerprint(), measured.fingerprint(), "measured durations do not change the fingerprint");
         assertEquals(
                 plan.info(plan.size() - 1).retryPolicy().timeout(),
                 measured.info(plan.size() - 1).retryPolicy().timeout(),
-                "patience is not what was measured");
+                "measured durations do not change the timeout");
     }
 
     @Test

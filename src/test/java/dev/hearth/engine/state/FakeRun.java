@@ -4,8 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Plan;
@@ -29,7 +29,7 @@ final class FakeRun {
     static final Problem PROBLEM =
             Problem.blocking(ProblemCode.COMMAND_FAILED, Map.of("host", "h", "command", "c", "code", "1"));
 
-    /** The state that outlives a run. */
+    /** The state of the fake system that the steps change. It is kept from one run to the next. */
     static final class TargetState {
         final BitSet done = new BitSet();
         final BitSet failing = new BitSet();
@@ -83,14 +83,16 @@ final class FakeRun {
             }
             List<SchedulerCommand> commands = StepScheduler.next(state, limits);
             if (plan.size() < 1000) {
-                assertEquals(commands, StepScheduler.next(state, limits), "the same state, the same commands");
+                assertEquals(commands, StepScheduler.next(state, limits), "the same state yields the same commands");
             }
             commands.forEach(this::execute);
             if (state.outcome().isEmpty() && state.running().length > 0) {
                 int[] running = state.running();
                 advance(running[random.nextInt(running.length)]);
             } else {
-                assertTrue(!commands.isEmpty(), "nothing runs and nothing is wanted, but the run has not ended");
+                assertTrue(
+                        !commands.isEmpty(),
+                        "no step is running and the scheduler has no commands, but the run has not ended");
             }
         }
         assertEquals(List.of(), StepScheduler.next(state, limits));
@@ -110,7 +112,7 @@ final class FakeRun {
 
     private void start(int ordinal) {
         assertEquals(StepStatus.WAITING, state.status(ordinal));
-        assertTrue(state.cancelMode().isEmpty(), "nothing starts after a cancel");
+        assertTrue(state.cancelMode().isEmpty(), "no step starts after cancellation");
         for (int predecessor : plan.predecessors(ordinal)) {
             StepStatus status = state.status(predecessor);
             assertTrue(
@@ -139,7 +141,8 @@ final class FakeRun {
             case PROBING -> finishProbe(ordinal);
             case ACTING -> {
                 if (random.nextInt(4) == 0) {
-                    emit(new RunEvent.StepProgress(id(ordinal), random.nextDouble(), Message.verbatim("some")));
+                    emit(new RunEvent.StepProgress(
+                            id(ordinal), random.nextDouble(), LocalizableMessage.verbatim("some")));
                 } else if (target.failing.get(ordinal)) {
                     emit(new RunEvent.StepFailed(id(ordinal), PROBLEM));
                 } else {
@@ -148,24 +151,25 @@ final class FakeRun {
                     emit(new RunEvent.StepVerifying(
                             id(ordinal),
                             1,
-                            Message.verbatim("world"),
-                            Message.verbatim("not yet"),
+                            LocalizableMessage.verbatim("world"),
+                            LocalizableMessage.verbatim("not yet"),
                             Duration.ofSeconds(random.nextInt(100))));
                 }
             }
             case VERIFYING ->
-                emit(new RunEvent.StepDone(id(ordinal), Evidence.of(Message.verbatim("there")), Duration.ofSeconds(1)));
-            default -> throw new AssertionError("not running: " + state.status(ordinal));
+                emit(new RunEvent.StepDone(
+                        id(ordinal), StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(1)));
+            default -> throw new AssertionError("Step is not running, status: " + state.status(ordinal));
         }
     }
 
     private void finishProbe(int ordinal) {
         if (target.done.get(ordinal)) {
-            emit(new RunEvent.StepSatisfied(id(ordinal), Evidence.of(Message.verbatim("there"))));
+            emit(new RunEvent.StepSatisfied(id(ordinal), StepEvidence.of(LocalizableMessage.verbatim("there"))));
         } else if (mode == RunEvent.Mode.APPLY) {
-            emit(new RunEvent.StepActing(id(ordinal), 1, Message.verbatim("missing"), List.of()));
+            emit(new RunEvent.StepActing(id(ordinal), 1, LocalizableMessage.verbatim("missing"), List.of()));
         } else if (random.nextBoolean()) {
-            emit(new RunEvent.StepWouldAct(id(ordinal), Message.verbatim("missing"), List.of(), false));
+            emit(new RunEvent.StepWouldAct(id(ordinal), LocalizableMessage.verbatim("missing"), List.of(), false));
         } else {
             emit(new RunEvent.StepUnknown(id(ordinal), "something", List.of()));
         }

@@ -4,8 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
@@ -44,27 +44,42 @@ class RunStateTest {
         assertEquals(StepStatus.PROBING, stateOfA().status());
         assertEquals(Optional.of(START.plusSeconds(1)), stateOfA().startedAt());
         applyEvents(new RunEvent.StepVerifying(
-                A, 1, Message.verbatim("node1:22"), Message.verbatim("refused"), Duration.ofSeconds(1)));
-        assertEquals(StepStatus.PROBING, stateOfA().status(), "a wait for the first look is no verification");
+                A,
+                1,
+                LocalizableMessage.verbatim("node1:22"),
+                LocalizableMessage.verbatim("refused"),
+                Duration.ofSeconds(1)));
         assertEquals(
-                new StepState.Poll(1, Message.verbatim("node1:22"), Message.verbatim("refused"), Duration.ofSeconds(1)),
+                StepStatus.PROBING,
+                stateOfA().status(),
+                "waiting for the first probe result does not count as verifying");
+        assertEquals(
+                new StepState.Poll(
+                        1,
+                        LocalizableMessage.verbatim("node1:22"),
+                        LocalizableMessage.verbatim("refused"),
+                        Duration.ofSeconds(1)),
                 stateOfA().poll());
         applyEvents(
-                new RunEvent.StepActing(A, 1, Message.verbatim("missing"), CHANGES),
-                new RunEvent.StepProgress(A, 0.5, Message.verbatim("half")));
+                new RunEvent.StepActing(A, 1, LocalizableMessage.verbatim("missing"), CHANGES),
+                new RunEvent.StepProgress(A, 0.5, LocalizableMessage.verbatim("half")));
         assertEquals(StepStatus.ACTING, stateOfA().status());
         assertEquals(
-                new StepState.Work(1, Message.verbatim("missing"), CHANGES, false, ""),
+                new StepState.Work(1, LocalizableMessage.verbatim("missing"), CHANGES, false, ""),
                 stateOfA().work());
         assertEquals(
-                new StepState.Progress(0.5, Message.verbatim("half")),
+                new StepState.Progress(0.5, LocalizableMessage.verbatim("half")),
                 stateOfA().progress());
-        applyEvents(new RunEvent.StepActing(A, 2, Message.verbatim("missing"), CHANGES));
-        assertEquals(new StepState.Progress(0, Message.EMPTY), stateOfA().progress(), "each attempt begins anew");
+        applyEvents(new RunEvent.StepActing(A, 2, LocalizableMessage.verbatim("missing"), CHANGES));
+        assertEquals(
+                new StepState.Progress(0, LocalizableMessage.EMPTY),
+                stateOfA().progress(),
+                "progress is reset for each attempt");
         applyEvents(new RunEvent.StepVerifying(
-                A, 1, Message.verbatim("node1:22"), Message.verbatim("starting"), Duration.ZERO));
+                A, 1, LocalizableMessage.verbatim("node1:22"), LocalizableMessage.verbatim("starting"), Duration.ZERO));
         assertEquals(StepStatus.VERIFYING, stateOfA().status());
-        applyEvents(new RunEvent.StepDone(A, Evidence.of(Message.verbatim("there")), Duration.ofSeconds(9)));
+        applyEvents(
+                new RunEvent.StepDone(A, StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(9)));
         assertEquals(StepStatus.DONE, stateOfA().status());
         assertEquals("there", stateOfA().evidence().message().english());
         assertEquals(Optional.of(Duration.ofSeconds(6)), stateOfA().duration());
@@ -76,14 +91,14 @@ class RunStateTest {
     void progressDoesNotDecreaseOnRetry() {
         applyEvents(
                 new RunEvent.StepProbing(A),
-                new RunEvent.StepActing(A, 1, Message.verbatim("x"), List.of()),
-                new RunEvent.StepProgress(A, 1, Message.EMPTY));
+                new RunEvent.StepActing(A, 1, LocalizableMessage.verbatim("x"), List.of()),
+                new RunEvent.StepProgress(A, 1, LocalizableMessage.EMPTY));
         double before = state.progress();
         applyEvents(
-                new RunEvent.StepActing(A, 2, Message.verbatim("x"), List.of()),
-                new RunEvent.StepProgress(A, 0.1, Message.EMPTY));
+                new RunEvent.StepActing(A, 2, LocalizableMessage.verbatim("x"), List.of()),
+                new RunEvent.StepProgress(A, 0.1, LocalizableMessage.EMPTY));
         assertEquals(before, state.progress());
-        assertTrue(before > 0 && before < 0.5, "only the end counts in full: " + before);
+        assertTrue(before > 0 && before < 0.5, "a step counts fully only once it has ended: " + before);
     }
 
     @Test
@@ -91,8 +106,8 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A), new RunEvent.StepFailed(A, FakeRun.PROBLEM));
         StepState failed = stateOfA();
         applyEvents(
-                new RunEvent.StepProgress(A, 1, Message.verbatim("late")),
-                new RunEvent.StepDone(A, Evidence.of(Message.verbatim("late")), Duration.ZERO),
+                new RunEvent.StepProgress(A, 1, LocalizableMessage.verbatim("late")),
+                new RunEvent.StepDone(A, StepEvidence.of(LocalizableMessage.verbatim("late")), Duration.ZERO),
                 new RunEvent.StepCancelled(A));
         assertEquals(failed, stateOfA());
         assertEquals(Optional.of(FakeRun.PROBLEM), failed.problem());
@@ -137,10 +152,15 @@ class RunStateTest {
                 List.of(
                         new JournalEntry(1, START, new RunEvent.StepProbing(A)),
                                 new JournalEntry(
-                                        2, START, new RunEvent.StepWouldAct(A, Message.verbatim("x"), CHANGES, false)),
+                                        2,
+                                        START,
+                                        new RunEvent.StepWouldAct(A, LocalizableMessage.verbatim("x"), CHANGES, false)),
                         new JournalEntry(3, START, new RunEvent.StepProbing(B)),
                                 new JournalEntry(
-                                        4, START, new RunEvent.StepSatisfied(B, Evidence.of(Message.verbatim("x"))))));
+                                        4,
+                                        START,
+                                        new RunEvent.StepSatisfied(
+                                                B, StepEvidence.of(LocalizableMessage.verbatim("x"))))));
         assertEquals(
                 Optional.of(A),
                 dry.findPendingDependency(chain.ordinal(StepId.of("c")).orElseThrow()));
@@ -156,7 +176,7 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A));
         RunState old = state;
         applyEvents(
-                new RunEvent.StepSatisfied(A, Evidence.of(Message.verbatim("x"))),
+                new RunEvent.StepSatisfied(A, StepEvidence.of(LocalizableMessage.verbatim("x"))),
                 new RunEvent.StepProbing(B),
                 new RunEvent.StepFailed(B, FakeRun.PROBLEM));
         assertEquals(StepStatus.PROBING, old.status(0));

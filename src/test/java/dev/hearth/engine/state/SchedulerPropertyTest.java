@@ -4,7 +4,7 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.RandomPlans;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
@@ -31,7 +31,9 @@ class SchedulerPropertyTest {
         return Plan.of(
                 RandomPlans.infos(random, size).stream()
                         .map(info -> new TestStep(
-                                info, context -> ProbeResult.satisfied(Message.verbatim("never asked")), context -> {}))
+                                info,
+                                context -> ProbeResult.satisfied(LocalizableMessage.verbatim("never asked")),
+                                context -> {}))
                         .toList(),
                 random.nextBoolean());
     }
@@ -139,7 +141,7 @@ class SchedulerPropertyTest {
         assertEquals(plan.size(), target.done.cardinality());
         assertTrue(
                 IntStream.of(target.applyCounts).allMatch(applyCount -> applyCount <= 1),
-                "a step that was done acted again");
+                "a completed step was applied again");
         FakeRun third = new FakeRun(plan, target, random, RunEvent.Mode.APPLY).run(-1, RunEvent.CancelMode.NOW, -1);
         assertEquals(plan.size(), third.state.count(StepStatus.SATISFIED));
     }

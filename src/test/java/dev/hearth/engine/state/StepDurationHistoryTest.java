@@ -4,8 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
@@ -20,13 +20,14 @@ class StepDurationHistoryTest {
 
     private static StepDurationHistory historyOf(int... seconds) {
         List<JournalEntry> entries = new ArrayList<>();
-        entries.add(
-                new JournalEntry(1, Instant.EPOCH, new RunEvent.StepSatisfied(A, Evidence.of(Message.verbatim("x")))));
+        entries.add(new JournalEntry(
+                1, Instant.EPOCH, new RunEvent.StepSatisfied(A, StepEvidence.of(LocalizableMessage.verbatim("x")))));
         for (int duration : seconds) {
             entries.add(new JournalEntry(
                     1,
                     Instant.EPOCH,
-                    new RunEvent.StepDone(A, Evidence.of(Message.verbatim("x")), Duration.ofSeconds(duration))));
+                    new RunEvent.StepDone(
+                            A, StepEvidence.of(LocalizableMessage.verbatim("x")), Duration.ofSeconds(duration))));
         }
         return StepDurationHistory.of(entries);
     }
@@ -60,7 +61,7 @@ class StepDurationHistoryTest {
         assertEquals(
                 Optional.of(stats(20, 20, 20)),
                 history.statsFor(StepId.of("node2/join-server")),
-                "its own time counts first");
+                "the step's own durations take precedence over those on other nodes");
         assertEquals(Optional.empty(), history.statsFor(StepId.of("node4/join-agent")));
     }
 
@@ -77,6 +78,8 @@ class StepDurationHistoryTest {
                 1,
                 Instant.EPOCH,
                 new RunEvent.StepDone(
-                        StepId.of(step), Evidence.of(Message.verbatim("x")), Duration.ofSeconds(seconds)));
+                        StepId.of(step),
+                        StepEvidence.of(LocalizableMessage.verbatim("x")),
+                        Duration.ofSeconds(seconds)));
     }
 }

@@ -3,8 +3,8 @@ package dev.hearth.engine.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
@@ -26,7 +26,7 @@ class StepSchedulerTest {
     private static TestStep step(String id, int seconds, String... dependencies) {
         return TestStep.satisfied(id, dependencies)
                 .withRetryPolicy(new RetryPolicy(
-                        Message.verbatim("x"),
+                        LocalizableMessage.verbatim("x"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(seconds),
                         Duration.ofSeconds(60),
@@ -67,7 +67,7 @@ class StepSchedulerTest {
     }
 
     private static RunEvent satisfied(String id) {
-        return new RunEvent.StepSatisfied(StepId.of(id), Evidence.of(Message.verbatim("x")));
+        return new RunEvent.StepSatisfied(StepId.of(id), StepEvidence.of(LocalizableMessage.verbatim("x")));
     }
 
     private static RunEvent failed(String id) {
@@ -152,7 +152,7 @@ class StepSchedulerTest {
                 new TestStep(
                         recommended,
                         context -> {
-                            throw new AssertionError("never asked");
+                            throw new AssertionError("the scheduler must not run the step");
                         },
                         context -> {}));
         assertEquals("+a", nextCommands(stateAfter(Plan.of(steps, true)), 8));
@@ -182,7 +182,7 @@ class StepSchedulerTest {
     }
 
     @Test
-    void runProblemStopsSchedulingLikeCancellation() {
+    void problemOutsideAnyStepStopsSchedulingLikeCancellation() {
         Plan plan = TestStep.plan(step("a", 1), step("b", 1));
         assertEquals("xb", nextCommands(stateAfter(plan, probing("a"), new RunEvent.RunProblem(FakeRun.PROBLEM)), 8));
         assertEquals(

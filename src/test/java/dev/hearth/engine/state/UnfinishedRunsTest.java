@@ -3,8 +3,8 @@ package dev.hearth.engine.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class UnfinishedRunsTest {
     private static final RunEvent STARTED = new RunEvent.RunStarted("f", RunEvent.Mode.APPLY, List.of());
-    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), Evidence.NONE);
+    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), StepEvidence.NONE);
     private static final RunEvent APPLIED =
-            new RunEvent.StepActing(StepId.of("node1/install"), 1, Message.verbatim("absent"), List.of());
+            new RunEvent.StepActing(StepId.of("node1/install"), 1, LocalizableMessage.verbatim("absent"), List.of());
 
     @Test
     void interruptedRunIsUnfinishedUntilLaterRunSucceeds() {
@@ -26,7 +26,7 @@ class UnfinishedRunsTest {
         assertEquals(
                 Optional.empty(),
                 unfinishedSince(STARTED, SATISFIED, ended(RunEvent.Outcome.FAILED)),
-                "nothing was changed");
+                "a run that changed nothing leaves no unfinished work");
         assertEquals(Optional.of(at(0)), unfinishedSince(STARTED, SATISFIED, APPLIED));
         assertEquals(
                 Optional.of(at(0)),
@@ -37,7 +37,7 @@ class UnfinishedRunsTest {
                         STARTED,
                         SATISFIED,
                         ended(RunEvent.Outcome.FAILED)),
-                "what a run changed is there after one that got nowhere");
+                "earlier changes remain unfinished after a failed run that changed nothing");
         assertEquals(Optional.of(at(2)), unfinishedSince(STARTED, APPLIED, STARTED, APPLIED));
         assertEquals(
                 Optional.empty(), unfinishedSince(STARTED, APPLIED, STARTED, SATISFIED, ended(RunEvent.Outcome.READY)));
@@ -47,13 +47,14 @@ class UnfinishedRunsTest {
     void listsCompletedStepsUntilRunSucceeds() {
         StepId node = StepId.of("node1/connect");
         assertEquals(
-                Map.of(node, Evidence.of(Message.verbatim("ssh b"))),
+                Map.of(node, StepEvidence.of(LocalizableMessage.verbatim("ssh b"))),
                 UnfinishedRuns.completedSteps(entries(
                         STARTED,
-                        new RunEvent.StepSatisfied(node, Evidence.of(Message.verbatim("ssh a"))),
+                        new RunEvent.StepSatisfied(node, StepEvidence.of(LocalizableMessage.verbatim("ssh a"))),
                         ended(RunEvent.Outcome.READY),
                         STARTED,
-                        new RunEvent.StepDone(node, Evidence.of(Message.verbatim("ssh b")), Duration.ZERO),
+                        new RunEvent.StepDone(
+                                node, StepEvidence.of(LocalizableMessage.verbatim("ssh b")), Duration.ZERO),
                         APPLIED)));
         assertEquals(
                 Map.of(), UnfinishedRuns.completedSteps(entries(STARTED, SATISFIED, ended(RunEvent.Outcome.READY))));

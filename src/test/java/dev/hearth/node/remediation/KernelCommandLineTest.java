@@ -36,7 +36,7 @@ class KernelCommandLineTest {
         assertEquals(
                 List.of(),
                 new KernelCommandLine(after.replace('~', '\n')).findMissing(PARAMETERS),
-                "and nothing the second time");
+                "no parameter is missing after appending");
     }
 
     @ParameterizedTest

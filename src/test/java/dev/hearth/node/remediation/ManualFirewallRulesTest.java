@@ -17,7 +17,7 @@ class ManualFirewallRulesTest {
     }
 
     @Test
-    void generatesIptablesRulePerOpening() {
+    void generatesIptablesCommandForEachRequiredRule() {
         assertEquals(
                 List.of(
                         "iptables -I INPUT -s 10.42.0.0/16 -j ACCEPT",

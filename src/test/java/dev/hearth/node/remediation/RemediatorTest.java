@@ -83,7 +83,7 @@ class RemediatorTest {
                 "vip.on=eth0 192.168.5.200/32;busy=kube-vip|well: 192.168.5.200/32 dev eth0, kube-vip",
                 "vip.on=eth0 192.168.5.200/24|MEND_VIP_CONFIGURED"
             })
-    void removesOnlyUnusedVipLeftByKubeVip(String output, String expected) throws Exception {
+    void removesVipOnlyWhenKubeVipAddedItAndItIsUnused(String output, String expected) throws Exception {
         assertEquals(expected, describe(evaluate(Remediation.OLD_VIP, 1, output)));
     }
 
@@ -213,7 +213,9 @@ class RemediatorTest {
                 lines.contains(
                         "firewall-cmd --permanent --zone=home --add-rich-rule='rule family=\"ipv4\" source address=\"192.168.5.11\" port port=\"8472\" protocol=\"udp\" accept'"),
                 lines::toString);
-        assertTrue(lines.stream().noneMatch(line -> line.contains("--reload")), "somebody's own rules of now stay");
+        assertTrue(
+                lines.stream().noneMatch(line -> line.contains("--reload")),
+                "a reload would drop the user's runtime-only rules");
         assertEquals(20, lines.size());
         String existingRules = lines.stream()
                 .filter(line -> line.contains("rich"))
@@ -275,7 +277,7 @@ class RemediatorTest {
                 "node1", new String(shell.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8));
         assertEquals(List.of("allow 22/tcp", "allow from 10.42.0.0/16"), output.all("fw.ufw"));
         assertEquals("home", output.first("fw.zone").orElse(""));
-        assertEquals(List.of("rule b"), output.all("fw.rich"), "what is not in effect does not count");
+        assertEquals(List.of("rule b"), output.all("fw.rich"), "rules that are not in effect are ignored");
         assertEquals(List.of("10.42.0.0/16", "10.43.0.0/16"), output.all("fw.trusted"));
         assertEquals(
                 "timedatectl set-ntp true",

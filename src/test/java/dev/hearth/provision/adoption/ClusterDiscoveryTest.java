@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
@@ -64,14 +64,14 @@ class ClusterDiscoveryTest {
 
     @Test
     void producesAdoptedPlanWithReadOnlyCommands() throws Exception {
-        AdoptionResult found = discover();
+        ClusterImportResult found = discover();
         assertEquals(List.of(), found.problems());
         ClusterSpec spec = Objects.requireNonNull(
                 ClusterDraftValidator.validate(found.draft()).spec());
         assertEquals(
                 List.of("node1", "node2", "node3"),
                 spec.nodes().stream().map(NodeSpec::name).toList(),
-                "servers first");
+                "servers are listed first");
         assertTrue(spec.nodes().stream().allMatch(NodeSpec::adopted));
         assertEquals(
                 List.of("node3"), spec.agents().stream().map(NodeSpec::name).toList());
@@ -82,9 +82,9 @@ class ClusterDiscoveryTest {
         assertEquals(READ_ONLY_COMMANDS, Set.copyOf(cluster.hosts.commandNames()), "nothing was changed");
     }
 
-    /** The queried server has Hearth's marker, but Hearth did not set up the others. */
+    /** The queried server has a config.yaml written by Hearth, but Hearth did not set up the other servers. */
     @Test
-    void doesNotClaimClusterFromOneMarkedServer() throws Exception {
+    void treatsClusterAsImportedWhenHearthConfiguredOnlyOneServer() throws Exception {
         marker = "old.config=home\n";
         assertFalse(discover().isCreatedByHearth());
         setServerArguments(HEARTH_ARGUMENTS);
@@ -147,7 +147,7 @@ class ClusterDiscoveryTest {
     @Test
     void usesServerAddressWithoutVip() throws Exception {
         removeKubeVip();
-        AdoptionResult found = discover();
+        ClusterImportResult found = discover();
         assertEquals(
                 List.of(Problem.info(ProblemCode.ADOPT_NO_VIP, Map.of("node", "node1", "address", "192.168.5.11"))),
                 found.problems());
@@ -177,7 +177,7 @@ class ClusterDiscoveryTest {
         removeKubeVip();
         startOtherLoadBalancer("192.168.5.9");
         cluster.setNodeAnnotations("node3", Map.of(annotation, value.replace('\'', '"')));
-        AdoptionResult found = discover();
+        ClusterImportResult found = discover();
         assertEquals(expected, found.draft().network().vip(), description);
         assertEquals(
                 expected.equals("192.168.5.9"),
@@ -191,7 +191,7 @@ class ClusterDiscoveryTest {
         removeKubeVip();
         marker = "old.config=home\n";
         setServerArguments(HEARTH_ARGUMENTS);
-        AdoptionResult found = discover();
+        ClusterImportResult found = discover();
         assertTrue(found.isCreatedByHearth());
         assertEquals("192.168.5.200", found.draft().network().vip());
         assertEquals(List.of(), found.problems());
@@ -213,14 +213,14 @@ class ClusterDiscoveryTest {
     }
 
     @Test
-    void rejectsAgentAsEntryServer() {
+    void failsWhenDiscoveryStartsAtAgent() {
         cluster.node("node1").delete(K3sPaths.KUBECONFIG);
         ProblemException thrown = assertThrows(ProblemException.class, this::discover);
         assertEquals(ProblemCode.ADOPT_NO_SERVER, thrown.problem().code());
         assertEquals("192.168.5.11", thrown.problem().args().get("host"));
     }
 
-    private AdoptionResult discover() throws ProblemException, InterruptedException {
+    private ClusterImportResult discover() throws ProblemException, InterruptedException {
         ClusterDraft start = ClusterDraft.empty()
                 .withName("home")
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "password", ""))

@@ -3,7 +3,7 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -17,7 +17,7 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.manifest.GitManaged;
+import dev.hearth.provision.manifest.GitManifestSource;
 import dev.hearth.provision.step.StepInfos;
 import dev.hearth.simulator.data.SimulatedGitRepository;
 import dev.hearth.simulator.fixture.ClusterSpecs;
@@ -56,8 +56,8 @@ final class ArgoCdFixture extends StepFixture {
     }
 
     /** Returns the planned repository. Each push to it is added to the events. */
-    PlannedRepository repository() {
-        return new PlannedRepository(
+    PlannedGitRepository repository() {
+        return new PlannedGitRepository(
                 TARGET,
                 (target, clusterFolder) -> new ForwardingGitRemote(
                         homelab().git().open(target, clusterFolder)) {
@@ -133,7 +133,7 @@ final class ArgoCdFixture extends StepFixture {
 
     private record ComponentStep(
             String component, Supplier<List<KubernetesManifest>> manifestSupplier, Set<String> drifted)
-            implements Step, GitManaged {
+            implements Step, GitManifestSource {
         @Override
         public StepInfo info() {
             return StepInfos.onCluster(
@@ -148,8 +148,8 @@ final class ArgoCdFixture extends StepFixture {
         @Override
         public ProbeResult probe(StepContext context) {
             return drifted.contains(component)
-                    ? new ProbeResult.Drifted(Message.verbatim("changed"), List.of())
-                    : ProbeResult.satisfied(Message.EMPTY);
+                    ? new ProbeResult.Drifted(LocalizableMessage.verbatim("changed"), List.of())
+                    : ProbeResult.satisfied(LocalizableMessage.EMPTY);
         }
 
         @Override

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -54,7 +54,7 @@ class ArgoCdStepsTest {
         fixture.put(ArgoCdFixture.TRAEFIK);
     }
 
-    // desktop/repository
+    // Tests of the step desktop/repository.
 
     @Test
     void writesTreeOnceToEmptyRepository() throws Exception {
@@ -175,7 +175,7 @@ class ArgoCdStepsTest {
     }
 
     @Test
-    void rejectsHearthBranchOfAnotherCluster() throws Exception {
+    void failsWhenRequestedHearthBranchBelongsToAnotherCluster() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep("home", "hearth/cabin")));
         fixture.events.clear();
         Problem problem = assertInstanceOf(
@@ -200,7 +200,7 @@ class ArgoCdStepsTest {
     }
 
     @Test
-    void keepsStarterReadmeWithoutAsking() throws Exception {
+    void keepsReadmeCreatedByGitHostWithoutAsking() throws Exception {
         fixture.pushAsUser(Map.of("README.md", "# home\n", "LICENSE", "MIT\n"));
         assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertEquals("# home\n", mainBranch().get("README.md"));
@@ -266,7 +266,7 @@ class ArgoCdStepsTest {
     }
 
     @Test
-    void deletesApplicationsOfOldRepositoryRootFirst() throws Exception {
+    void deletesApplicationsOfOldRepositoryStartingWithRootApplication() throws Exception {
         GitOpsLayout before = new GitOpsLayout(
                 "https://old.home/home.git",
                 "main",
@@ -295,7 +295,7 @@ class ArgoCdStepsTest {
                 fixture.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "selfHeal"));
     }
 
-    // cluster/admin-password
+    // Tests of the step cluster/admin-password.
 
     @Test
     void savesInitialPasswordBeforeDeletingSecret() throws Exception {
@@ -338,9 +338,12 @@ class ArgoCdStepsTest {
         assertTrue(fixture.exists(ArgoCdManifests.INITIAL_PASSWORD));
     }
 
-    /** After a killed run, Argo CD may be applied but not started, so the password does not exist yet. */
+    /**
+     * After a killed run, Argo CD's manifests may be applied although Argo CD has not started, so the password Secret
+     * does not exist yet.
+     */
     @Test
-    void trustsMissingPasswordOnlyAfterArgoCdStarted() throws Exception {
+    void acceptsMissingPasswordSecretOnlyAfterArgoCdHasStarted() throws Exception {
         SaveAdminPasswordStep step = new SaveAdminPasswordStep(
                 fixture.info(),
                 new PasswordFile(folder.resolve("argocd-admin-password")),
@@ -350,7 +353,7 @@ class ArgoCdStepsTest {
         assertEquals(List.of(PlatformStepIds.ARGO_CD), fixture.requiredSteps);
     }
 
-    // cluster/applications
+    // Tests of the step cluster/applications.
 
     @Test
     void annotatesObjectsBeforeCreatingApplication() throws Exception {
@@ -443,7 +446,7 @@ class ArgoCdStepsTest {
                         .getFirst());
     }
 
-    // cluster/hand-over
+    // Tests of the step cluster/hand-over, which enables automatic sync.
 
     @Test
     void enablesAutoSyncWithoutPruningAndDetectsRestarts() throws Exception {
@@ -477,7 +480,7 @@ class ArgoCdStepsTest {
                 "a restart in a later run is not caused by enabling auto-sync");
     }
 
-    // cluster/proof-push
+    // Tests of the step cluster/proof-push, which verifies that a push is synced.
 
     @Test
     void verifiesPushAndCleansUp() throws Exception {
@@ -537,7 +540,7 @@ class ArgoCdStepsTest {
     }
 
     private WriteRepositoryStep repositoryStep(String cluster, String branch) {
-        PlannedRepository repository = new PlannedRepository(
+        PlannedGitRepository repository = new PlannedGitRepository(
                 new GitTarget.Ssh(ArgoCdFixture.TARGET.url(), branch, null),
                 fixture.repository().git(),
                 folder);

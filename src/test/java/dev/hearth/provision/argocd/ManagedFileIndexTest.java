@@ -30,7 +30,7 @@ class ManagedFileIndexTest {
     }
 
     @Test
-    void keepsUserModifiedFileAndReportsItsImageEveryTime() {
+    void keepsUserModifiedFileAndReportsMissingImageOnEveryRun() {
         write(Map.of("server.yaml", OLD, "other.yaml", OLD));
         branch.put("server.yaml", "# mine\n" + OLD);
         assertEquals(

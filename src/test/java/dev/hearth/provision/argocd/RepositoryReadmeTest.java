@@ -11,7 +11,7 @@ import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import java.util.List;
@@ -24,7 +24,7 @@ class RepositoryReadmeTest {
         return RepositoryReadme.render(
                 ClusterSpecs.servers(1),
                 new PlatformSpec(
-                        "home.arpa", certificates, git, new RecoverySpec("kit.age", null, null), List.of(), false));
+                        "home.arpa", certificates, git, new RecoveryKitSpec("kit.age", null, null), List.of(), false));
     }
 
     /** A new app's namespace does not exist, and Argo CD creates one only on request. */
@@ -72,7 +72,7 @@ class RepositoryReadmeTest {
     }
 
     @Test
-    void folderReadmeSaysThatNothingIsSynced() {
+    void readmeForLocalFolderRepositorySaysThatNothingIsSynced() {
         String folder = render(new CertificateSource.PrivateCa(), new GitTarget.Folder("/home/ann/home"));
         assertTrue(
                 folder.contains("does not sync from it") && !folder.contains("push") && !folder.contains("{"), folder);

@@ -91,7 +91,7 @@ class AcmeErrorClassifierTest {
     }
 
     @Test
-    void extractsRateLimitEnd() {
+    void extractsRateLimitResetTime() {
         String message =
                 "429 urn:ietf:params:acme:error:rateLimited: too many, retry after 2026-11-23 10:11:12 UTC: see";
         Problem problem = classifierFor(ROUTE53).classify(message).orElseThrow();
@@ -99,7 +99,7 @@ class AcmeErrorClassifierTest {
         assertEquals(RetryHint.AFTER_FIX, problem.retry());
     }
 
-    /** The DNS credential test writes to another name, so it does not catch this. */
+    /** The DNS credential test does not detect a conflicting CNAME record, because it writes to a different name. */
     @Test
     void namesRecordOnCnameConflict() {
         Problem problem = classifierFor(new DnsProvider.DigitalOcean())

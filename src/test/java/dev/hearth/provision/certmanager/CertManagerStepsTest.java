@@ -12,17 +12,17 @@ import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
-import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.manifest.GitManaged;
+import dev.hearth.provision.manifest.GitManifestSource;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.fixture.ClusterSpecs;
@@ -75,9 +75,12 @@ class CertManagerStepsTest {
         assertEquals(false, usesPublicResolvers(acme));
     }
 
-    /** The CA rejects the key permanently, and a recovery kit may have restored it. */
+    /**
+     * The CA permanently rejects the key of an account that is deactivated or no longer exists. Such a key may have
+     * been restored from a recovery kit.
+     */
     @Test
-    void deletesAccountKeyOnlyWhenAccountIsDead() throws Exception {
+    void deletesAccountKeyOnlyWhenAcmeAccountIsPermanentlyInvalid() throws Exception {
         CertificateSource acme =
                 new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
         Step certificate = step(PlatformStepIds.CERTIFICATE, acme);
@@ -89,7 +92,7 @@ class CertManagerStepsTest {
         assertTrue(cluster.exists(account));
         failIssuerWith("400 urn:ietf:params:acme:error:malformed: Unable to validate JWS :: No Key ID in JWS header");
         certificate.apply(cluster);
-        assertTrue(cluster.exists(account), "cert-manager may only have failed to look it up");
+        assertTrue(cluster.exists(account), "the key is kept, because only the account lookup may have failed");
         assertEquals(
                 Optional.empty(),
                 cluster.stored(AcmeIssuerManifests.PRODUCTION).condition("Ready"),
@@ -113,7 +116,7 @@ class CertManagerStepsTest {
     }
 
     private boolean usesPublicResolvers(CertificateSource certificates) throws Exception {
-        return ((GitManaged) step(PlatformStepIds.CERT_MANAGER, certificates))
+        return ((GitManifestSource) step(PlatformStepIds.CERT_MANAGER, certificates))
                 .manifests(cluster)
                 .getFirst()
                 .yaml()
@@ -126,10 +129,10 @@ class CertManagerStepsTest {
                 "home.example.com",
                 certificates,
                 new GitTarget.None(),
-                new RecoverySpec("kit.age", null, null),
+                new RecoveryKitSpec("kit.age", null, null),
                 List.of(),
                 false);
-        ExternalServices services = SimulatorFixtures.externalServices(cluster.homelab(), folder);
+        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(cluster.homelab(), folder);
         ClusterSpec spec = ClusterSpecs.servers(1);
         return CertManagerSteps.steps(spec, platform, SimulatorFixtures.RELEASES, List.of(), ports, services).stream()
                 .filter(step -> step.info().id().equals(id))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,7 +39,7 @@ class IssueCertificateStepTest {
     private final StepFixture cluster = StepFixture.withVip(1);
 
     @Test
-    void restartsFailedIssuanceUnlessUserRemovedFile() throws Exception {
+    void restartsFailedIssuanceUnlessUserRemovedManifestFromGit() throws Exception {
         cluster.startDeployment("cert-manager", "cert-manager-webhook");
         DESIRED.manifests().forEach(cluster::put);
         cluster.put(ArgoCdManifests.application("root"), Map.of());

@@ -51,7 +51,7 @@ class RestoreIssuerSecretsStepTest {
     }
 
     @Test
-    void restoresAccountOnce() throws Exception {
+    void restoresAcmeAccountKeyOnce() throws Exception {
         RestoreIssuerSecretsStep step = step();
         assertEquals(
                 List.of(ACCOUNT.ref().toString()),
@@ -72,7 +72,7 @@ class RestoreIssuerSecretsStepTest {
     }
 
     @Test
-    void keepsAccountInUse() throws Exception {
+    void doesNotReplaceAcmeAccountThatIsInUse() throws Exception {
         cluster.put(YamlDocuments.toManifest(
                 YamlDocuments.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: "
                                 + AcmeIssuerManifests.PRODUCTION.name() + "}\n")
@@ -87,7 +87,10 @@ class RestoreIssuerSecretsStepTest {
         assertTrue(cluster.apis.applied.isEmpty());
     }
 
-    /** A CA whose weekly limit is exhausted still registers the cluster's account. */
+    /**
+     * The issuer can be Ready without a certificate, because an ACME server whose weekly limit is exhausted still
+     * registers the account.
+     */
     @Test
     void restoresMissingCertificate() throws Exception {
         KubernetesManifest certificate = SealedSecretsManifests.plainSecret(

@@ -35,7 +35,7 @@ class SealDnsCredentialStepTest {
 
     /** The keychain holds an old credential, and the cluster's has been rotated since. */
     @Test
-    void doesNotOverwriteRotatedCredentialFromKeychain() throws Exception {
+    void doesNotOverwriteRotatedCredentialWithOldValueFromKeychain() throws Exception {
         ObjectRef sealed = new ObjectRef(
                 "bitnami.com/v1alpha1",
                 "SealedSecret",

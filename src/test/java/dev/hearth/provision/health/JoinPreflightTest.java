@@ -31,7 +31,9 @@ class JoinPreflightTest {
     private final StepFixture cluster = StepFixture.withVip(3);
 
     private String adopted = "yes";
-    /** Whether the mirror's URLs lack the version. */
+    /**
+     * Whether the mirror's download URLs lack the k3s version, so that the URL of another version cannot be derived.
+     */
     private boolean unversionedMirror;
     /** The role of the fourth node. */
     private String role = "server";

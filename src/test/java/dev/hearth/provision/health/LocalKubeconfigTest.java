@@ -56,7 +56,10 @@ class LocalKubeconfigTest {
         Secret fetched = ports.apis().rewriteKubeconfig(renewed, ClusterSpecs.VIP, "home");
         assertEquals(fetched, loadAt(Duration.ofDays(1)));
         assertEquals(fetched, ports.kubeconfigs().load(ports.kubeconfig()), "the new kubeconfig is stored");
-        assertEquals(fetched, ports.kubeconfigs().load(ports.kubeconfigs().defaultFile()), "kubectl gets it too");
+        assertEquals(
+                fetched,
+                ports.kubeconfigs().load(ports.kubeconfigs().defaultFile()),
+                "the user's default kubeconfig is updated too");
     }
 
     @Test

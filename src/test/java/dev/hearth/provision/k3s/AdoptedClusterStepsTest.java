@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -26,7 +26,7 @@ import dev.hearth.port.ArtifactRepository;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.InstallContext;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.AdoptedClusterRules;
 import dev.hearth.provision.k3s.config.NodeConfigs;
@@ -41,14 +41,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Covers two adopted servers and a third that joins them. */
+/** Covers two adopted servers, which Hearth did not install, and a third server that joins them. */
 class AdoptedClusterStepsTest {
     private final ClusterSpec spec = ClusterSpecs.adopted(2, ClusterSpecs.VIP);
     private final StepFixture fixture = StepFixture.withVip(3);
 
     @BeforeEach
     void setUpAdoptedCluster() throws Exception {
-        fixture.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(spec.firstServer(), true));
+        fixture.with(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(spec.firstServer(), true));
         fixture.withFacts(1, "old.unit=k3s active\nold.config=foreign\nold.data=server\n")
                 .withFacts(2, "old.unit=k3s active\nold.config=foreign\nold.data=server\n")
                 .withFacts(3, "");
@@ -102,7 +102,10 @@ class AdoptedClusterStepsTest {
         assertFalse(config.values().getOrDefault("token", "").contains("*"));
     }
 
-    /** Otherwise agents that join through it would be rejected. k3s requires the same value on all servers. */
+    /**
+     * k3s requires the same agent token on all servers. Otherwise agents that join through the new server would be
+     * rejected.
+     */
     @Test
     void joiningServerCopiesAgentToken() {
         fixture.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.none());
@@ -220,7 +223,7 @@ class AdoptedClusterStepsTest {
                 Map.of());
     }
 
-    /** The adopted servers have left, so the plan looks like that of a cluster that Hearth created. */
+    /** All adopted servers have been removed, so the plan looks like that of a cluster that Hearth created. */
     @Test
     void detectsImportedClusterWithoutAdoptedServer() throws Exception {
         ClusterSpec undeclared = ClusterSpecs.servers(3);
@@ -257,7 +260,7 @@ class AdoptedClusterStepsTest {
     }
 
     @Test
-    void defaultEtcdTimingCountsOnlyWithKubeconfigMode() {
+    void defaultEtcdTimingIdentifiesHearthClusterOnlyWithKubeconfigMode0600() {
         List<String> slowTiming =
                 List.of("server", "--etcd-arg", "heartbeat-interval=500", "--etcd-arg", "election-timeout=5000");
         assertFalse(AdoptedClusterRules.hasHearthSettings(K3sFlags.ofArguments(slowTiming)));

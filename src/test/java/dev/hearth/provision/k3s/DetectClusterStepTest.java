@@ -19,7 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DetectClusterStepTest {
-    /** A two-node cluster may have lost its third node. It already exists and must keep working. */
+    /**
+     * An existing cluster with highly available Argo CD may have lost its third node, and must keep working with two.
+     */
     @Test
     void requiresThreeNodesForHaArgoCdOnlyInNewCluster() throws Exception {
         ClusterDraft three = ClusterSpecs.draft(3, 0, ClusterSpecs.VIP)

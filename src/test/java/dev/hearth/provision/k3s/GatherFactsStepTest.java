@@ -51,7 +51,7 @@ class GatherFactsStepTest {
     }
 
     @Test
-    void acceptsBareHostAndOwnNode() throws Exception {
+    void acceptsHostWithoutK3sAndNodeOfThisCluster() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, probe(BARE.formatted("")));
         assertInstanceOf(
                 ProbeResult.Satisfied.class,

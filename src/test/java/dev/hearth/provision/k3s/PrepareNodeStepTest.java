@@ -41,7 +41,7 @@ class PrepareNodeStepTest {
     }
 
     @Test
-    void loadsLimitsThatWereOnlyWritten() throws Exception {
+    void loadsSysctlLimitsThatAreInFileButNotActive() throws Exception {
         fixture.withFacts(1, LOW);
         fixture.writeFile("node1", K3sPaths.SYSCTL, FILE);
         assertEquals(List.of(K3sPaths.SYSCTL), changes(false));
@@ -54,7 +54,7 @@ class PrepareNodeStepTest {
     }
 
     @Test
-    void keepsLimitAlreadyInFile() throws Exception {
+    void keepsLimitThatIsAlreadyInSysctlFile() throws Exception {
         fixture.withFacts(1, HIGH.replace("1000000", "8192"));
         fixture.writeFile("node1", K3sPaths.SYSCTL, FILE);
         step(false).apply(fixture);
@@ -62,7 +62,7 @@ class PrepareNodeStepTest {
     }
 
     @Test
-    void removesStaleMirrorsButKeepsForeignFile() throws Exception {
+    void removesStaleMirrorsButKeepsRegistriesFileNotWrittenByHearth() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
         fixture.writeFile(
                 "node1",

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -64,7 +64,7 @@ class ReloadK3sStepTest {
     }
 
     @Test
-    void usesTimestampsWithoutNodeAnnotation() throws Exception {
+    void usesFileTimestampsWhenNodeAnnotationIsMissing() throws Exception {
         setNodeArguments("");
         assertInstanceOf(ProbeResult.Satisfied.class, probe());
         setProcess("written=1001 /etc/rancher/k3s/config.yaml\n");

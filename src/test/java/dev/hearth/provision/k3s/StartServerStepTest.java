@@ -70,7 +70,7 @@ class StartServerStepTest {
     }
 
     @Test
-    void leavesThirdServerToJoinStepWhenQuorumIsMet() throws Exception {
+    void startsOnlyFirstServerWhenItFormsQuorumWithRunningServer() throws Exception {
         fixture.withFacts(2, "old.unit=k3s active\n" + MEMBER);
         assertEquals(List.of("node1"), serversToStart());
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -69,7 +69,7 @@ class UploadK3sStepTest {
     }
 
     @Test
-    void ignoresChecksumOfReplacedBinary() throws Exception {
+    void discardsCachedChecksumAfterBinaryIsReplaced() throws Exception {
         setBinaryStamp("1 2 3 before");
         install(OTHER);
         assertInstanceOf(ProbeResult.Needed.class, probe());
@@ -114,9 +114,9 @@ class UploadK3sStepTest {
         assertEquals(1, drainChecksumReads().size());
     }
 
-    /** Changing the version is the upgrade's job: one node at a time, after a snapshot. */
+    /** Only an upgrade changes the version of a cluster member, one node at a time and after taking a snapshot. */
     @Test
-    void keepsOtherVersionOnMember() throws Exception {
+    void doesNotReplaceDifferentK3sVersionOnClusterMember() throws Exception {
         setBinaryStamp("1 2 3 before\nold.data=server");
         install("k3s v1.35.9+k3s1");
         assertEquals("running k3s v1.35.9+k3s1, plan specifies v1.36.3+k3s1", evidenceOf(probe()));
@@ -138,7 +138,7 @@ class UploadK3sStepTest {
 
     /** The published checksum would have to be downloaded, and the release may be unreachable. */
     @Test
-    void detectsOtherVersionWithoutPublishedChecksum() throws Exception {
+    void detectsDifferentVersionWithoutDownloadingPublishedChecksum() throws Exception {
         fixture.withFacts(1, "id.machine=m1\nold.k3s-file=1 2 3 before\nold.data=server\n");
         install("k3s v1.35.9+k3s1");
         assertInstanceOf(ProbeResult.Satisfied.class, probe());

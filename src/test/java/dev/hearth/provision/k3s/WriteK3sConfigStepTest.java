@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,7 +13,7 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.node.K3sPaths;
-import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.simulator.fixture.ClusterSpecs;
@@ -44,7 +44,7 @@ class WriteK3sConfigStepTest {
     }
 
     @Test
-    void acceptsPlannedFile() throws Exception {
+    void isSatisfiedWhenConfigMatchesPlan() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, probe(plannedConfig));
     }
 
@@ -122,7 +122,7 @@ class WriteK3sConfigStepTest {
     }
 
     @Test
-    void requiresVipSanButNotOtherServers() throws Exception {
+    void requiresTlsSanForVipButNotForOtherServers() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, probe(plannedConfig.replace(", \"192.168.5.13\"", "")));
         assertEquals(
                 K3sPaths.CONFIG + " differs from the plan: tls-san",
@@ -131,7 +131,7 @@ class WriteK3sConfigStepTest {
                         probe(plannedConfig.replace("tls-san: [\"192.168.5.200\", ", "tls-san: ["))));
     }
 
-    /** A different value would restart every server of an existing cluster. */
+    /** Changing the etcd timing would restart every server of an existing cluster. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -172,7 +172,7 @@ class WriteK3sConfigStepTest {
         assertTrue(
                 joining.contains("server: \"https://192.168.5.200:6443\"") && !joining.contains("cluster-init"),
                 joining);
-        fixture.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(node1, false));
+        fixture.with(OutputKeys.EXISTING_CLUSTER, new ClusterDetectionResult(node1, false));
         assertTrue(NodeConfigs.of(ClusterSpecs.servers(3), node1, fixture)
                 .render()
                 .revealText()

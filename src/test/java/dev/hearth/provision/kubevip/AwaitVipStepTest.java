@@ -67,11 +67,14 @@ class AwaitVipStepTest {
         fixture.patch(
                 pod,
                 YamlDocuments.mappingAt(
-                        new HashMap<>(fixture.stored(LiveKubeVip.DAEMON_SET).content()), "spec", "template"));
+                        new HashMap<>(
+                                fixture.stored(KubeVipSettingsReader.DAEMON_SET).content()),
+                        "spec",
+                        "template"));
     }
 
     @Test
-    void waitsOnTimeoutStartingServerOrMissingSan() throws Exception {
+    void keepsWaitingWhenRequestTimesOutOrServerIsStartingOrSanIsMissing() throws Exception {
         fixture.stubApiPing(Optional.empty());
         assertInstanceOf(
                 ProbeResult.Needed.class, new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture));

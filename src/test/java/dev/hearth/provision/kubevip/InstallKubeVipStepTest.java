@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.kubevip;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Covers creating and repairing kube-vip's objects, and leaving foreign ones alone. */
+/** Covers creating and repairing kube-vip's objects, and leaving alone those that Hearth did not create. */
 class InstallKubeVipStepTest {
     private static final Releases.KubeVip RELEASE = new Releases.KubeVip("v1.0.0", "ghcr.io/kube-vip/kube-vip:v1.0.0");
     private final StepFixture fixture = StepFixture.withServers(3);
@@ -129,7 +129,7 @@ class InstallKubeVipStepTest {
     }
 
     @Test
-    void laterApplyIgnoresOwnAnnouncement() throws Exception {
+    void skipsConflictCheckWhenKubeVipAlreadyAnnouncesVip() throws Exception {
         putKubeVip("192.168.5.200", "eth0");
         fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         step().apply(fixture);
@@ -209,10 +209,10 @@ class InstallKubeVipStepTest {
     private @Nullable String appliedSetting(String setting) throws Exception {
         step().apply(fixture);
         LiveObject container = new LiveObject(
-                        LiveKubeVip.DAEMON_SET, YamlDocuments.mutableContent(fixture.apis.applied.getLast()))
+                        KubeVipSettingsReader.DAEMON_SET, YamlDocuments.mutableContent(fixture.apis.applied.getLast()))
                 .items("spec", "template", "spec", "containers")
                 .getFirst();
-        return LiveKubeVip.findEnv(container, setting).orElse(null);
+        return KubeVipSettingsReader.findEnv(container, setting).orElse(null);
     }
 
     private void putKubeVip(String vip, @Nullable String networkInterface) {
@@ -220,9 +220,11 @@ class InstallKubeVipStepTest {
                 .getLast());
     }
 
-    /** Each request to that VIP takes three seconds to time out, and this step makes seven. */
+    /**
+     * Each request to a VIP that no server holds takes three seconds to time out, and this step makes seven requests.
+     */
     @Test
-    void skipsVipThatNoServerHolds() throws Exception {
+    void connectsToServerDirectlyWhenNoServerHoldsVip() throws Exception {
 
         step().apply(fixture);
         assertEquals(
@@ -242,7 +244,7 @@ class InstallKubeVipStepTest {
     }
 
     @Test
-    void fallsBackWhenServerIsOffline() throws Exception {
+    void fallsBackToAnotherServerWhenFirstIsOffline() throws Exception {
         setDaemonSet(KubernetesApi.ApplyState.SAME);
         fixture.stopK3s("node1");
         assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));

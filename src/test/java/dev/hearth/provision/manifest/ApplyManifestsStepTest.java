@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.manifest;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -25,7 +25,7 @@ import dev.hearth.port.KubernetesApi.ApplyState;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.step.StepInfos;
 import dev.hearth.simulator.fixture.ClusterSpecs;
-import dev.hearth.simulator.fixture.RecordingApis;
+import dev.hearth.simulator.fixture.RecordingKubernetesApis;
 import dev.hearth.simulator.fixture.StepFixture;
 import dev.hearth.simulator.fixture.StubGitOpsRepository;
 import java.time.Duration;
@@ -83,7 +83,7 @@ class ApplyManifestsStepTest {
         return new ApplyManifestsStep(
                 INFO,
                 context -> List.of(manifest(CONFIG_MAP), manifest(DEPLOYMENT)),
-                (api, context) -> missing.map(Message::verbatim),
+                (api, context) -> missing.map(LocalizableMessage::verbatim),
                 ClusterSpecs.servers(1),
                 fixture.ports().withGitOps(gitOps));
     }
@@ -196,7 +196,7 @@ class ApplyManifestsStepTest {
     }
 
     @Test
-    void leavesTrackedObjectToGitUnlessDeleted() throws Exception {
+    void doesNotRepairObjectTrackedByArgoCdUnlessItWasDeleted() throws Exception {
         setReadyPods(2, "argocd.argoproj.io/tracking-id");
         enableAutoSync();
         for (ApplyState applied : List.of(ApplyState.DIFFERENT, ApplyState.FOREIGN)) {
@@ -244,7 +244,7 @@ class ApplyManifestsStepTest {
         ApplyManifestsStep step = new ApplyManifestsStep(
                 INFO,
                 context -> List.of(manifest(sealed)),
-                (api, context) -> Optional.of(Message.verbatim("holds something else")),
+                (api, context) -> Optional.of(LocalizableMessage.verbatim("holds something else")),
                 ClusterSpecs.servers(1),
                 fixture.ports().withGitOps(gitOps));
         assertEquals(sealed + ", 1 customized in Git", evidenceOf(step.probe(fixture)));
@@ -275,7 +275,7 @@ class ApplyManifestsStepTest {
         assertEquals(List.of(DEPLOYMENT), gitOps.committed);
         assertEquals(
                 List.of("Application argocd/x"),
-                fixture.apis.requested(RecordingApis.Verb.ANNOTATE).stream()
+                fixture.apis.requested(RecordingKubernetesApis.Verb.ANNOTATE).stream()
                         .map(ObjectRef::toString)
                         .toList(),
                 "the Application is refreshed");
@@ -301,7 +301,7 @@ class ApplyManifestsStepTest {
     }
 
     @Test
-    void appliesDirectlyWithoutAutoSyncUnlessUserChangedFile() throws Exception {
+    void appliesDirectlyWhenAutoSyncIsOffUnlessUserChangedManifestInGit() throws Exception {
         setReadyPods(2, "argocd.argoproj.io/tracking-id");
         fixture.put(
                 ArgoCdManifests.application("x"),
@@ -374,7 +374,7 @@ class ApplyManifestsStepTest {
                 List.of(),
                 assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture))
                         .changes());
-        assertEquals(List.of(), fixture.apis.requested(RecordingApis.Verb.COMPARE));
+        assertEquals(List.of(), fixture.apis.requested(RecordingKubernetesApis.Verb.COMPARE));
         setReadyPods(2);
         setState(CONFIG_MAP, ApplyState.DIFFERENT);
         assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.execution.Engine;
 import dev.hearth.engine.execution.EngineClock;
@@ -57,7 +57,7 @@ class ManifestComparisonBenchTest {
 
     /** Spreads the same number of objects over components in recommended order, all up to date as in a second run. */
     @Test
-    void measuresSecondRun() throws Exception {
+    void measuresRunWithAllObjectsUpToDate() throws Exception {
         StepFixture api = slowApi();
         List<Step> steps = new ArrayList<>(List.of(new KubeconfigStubStep(api.kubeconfig())));
         for (int i = 0; i < COMPONENTS; i++) {
@@ -82,7 +82,7 @@ class ManifestComparisonBenchTest {
     private static void print(String label, double millis) {
         double sequentialMillis = OBJECTS * (double) CALL_LATENCY.toMillis();
         System.out.printf(
-                "%s, %d ms a call: %.0f ms, one after another %.0f ms, ratio %.2f%n",
+                "%s, %d ms per call: %.0f ms, sequential %.0f ms, ratio %.2f%n",
                 label, CALL_LATENCY.toMillis(), millis, sequentialMillis, millis / sequentialMillis);
     }
 
@@ -98,7 +98,7 @@ class ManifestComparisonBenchTest {
         @Override
         public ProbeResult probe(StepContext context) {
             return new ProbeResult.Satisfied(
-                    StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), Message.verbatim("there"));
+                    StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), LocalizableMessage.verbatim("there"));
         }
 
         @Override

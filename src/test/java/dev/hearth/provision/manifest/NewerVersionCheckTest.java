@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.manifest;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -74,7 +74,7 @@ class NewerVersionCheckTest {
         assertInstanceOf(ProbeResult.Impossible.class, step(SERVER, SETTINGS).probe(fixture));
     }
 
-    /** Renovate makes such changes. The rest of the component still follows the plan. */
+    /** Tools such as Renovate upgrade image tags in Git. The rest of the component still follows the plan. */
     @Test
     void imageUpgradedInGitDoesNotBlockOtherChanges() throws Exception {
         Stream.of(

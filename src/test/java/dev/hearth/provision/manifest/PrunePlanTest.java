@@ -101,7 +101,7 @@ class PrunePlanTest {
     }
 
     @Test
-    void removesFileFirstAndDeletesObjectOncePrunable() throws Exception {
+    void removesManifestFromGitThenDeletesObjectOnceArgoCdSeesRemoval() throws Exception {
         trackIssuer(false);
         gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
         assertEquals(List.of("REMOVE " + ISSUER + " repository", "REMOVE " + ISSUER + " cluster"), changes());
@@ -113,7 +113,7 @@ class PrunePlanTest {
     }
 
     @Test
-    void deletesDirectlyWithoutAutoSync() throws Exception {
+    void deletesObjectDirectlyWhenAutoSyncIsOff() throws Exception {
         trackIssuer(false);
         cluster.put(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of())));
         gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
@@ -133,11 +133,11 @@ class PrunePlanTest {
         };
         prunePlan().execute(cluster.objects(), gitOps, cluster);
         assertEquals("delete " + ISSUER, cluster.events.getLast());
-        assertEquals(60, cluster.events.stream().filter("sleep"::equals).count(), "two minutes");
+        assertEquals(60, cluster.events.stream().filter("sleep"::equals).count(), "the step waits for two minutes");
     }
 
     @Test
-    void keepsObjectWhoseFileUserChanged() throws Exception {
+    void keepsObjectWhoseManifestUserChangedInGit() throws Exception {
         trackIssuer(false);
         gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.USER_MODIFIED);
         assertEquals(List.of(), changes());

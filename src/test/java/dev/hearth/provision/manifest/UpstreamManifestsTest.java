@@ -8,7 +8,7 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.simulator.fixture.StepFixture;
-import dev.hearth.simulator.model.SimulatedArtifacts;
+import dev.hearth.simulator.model.SimulatedArtifactRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class UpstreamManifestsTest {
     Path folder;
 
     private final ReleaseFile file = new ReleaseFile("manifest.yaml", "https://example.com/manifest.yaml", null, null);
-    private SimulatedArtifacts artifacts;
+    private SimulatedArtifactRepository artifacts;
     private UpstreamManifests upstream;
     private int builds;
 

@@ -49,7 +49,7 @@ class CreateAddressPoolsStepTest {
     }
 
     @Test
-    void clusterNodeIsNoIpConflict() throws Exception {
+    void doesNotReportClusterNodeAsIpConflict() throws Exception {
         putTraefikPool("192.168.5.210-192.168.5.210");
         cluster.with(
                 OutputKeys.facts("node1"),

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
-import dev.hearth.compatibility.Fixtures;
+import dev.hearth.compatibility.ReleasedFixtures;
 import dev.hearth.domain.secret.Secret;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -23,9 +23,9 @@ class RecoveryInstructionsTest {
     }
 
     @Test
-    void cacheKeyTextIsTheReleasedReadme() throws Exception {
+    void cacheKeyTextEqualsReadmeOfReleasedVersion() throws Exception {
         String released = new AgeRecoveryKits(Path.of("."))
-                .readFiles(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
+                .readFiles(ReleasedFixtures.path("hearth-home.kit.age"), Secret.of(ReleasedFixtures.KIT_PASSPHRASE))
                 .orElseThrow()
                 .get("README.txt")
                 .revealText();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.recovery;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -66,7 +66,7 @@ class WriteRecoveryKitStepTest {
         assertEquals("recovery kit not written yet", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         assertTrue(step.isLocalPreparation(), "another computer may have written it");
         step.apply(cluster);
-        assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing file counts");
+        assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing kit file is a problem");
         ProbeResult.Satisfied verified = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
         assertEquals(
                 "1 sealing key decrypts a test value, backup at USB stick",
@@ -91,7 +91,7 @@ class WriteRecoveryKitStepTest {
     }
 
     @Test
-    void tracksVerifiedKitLikeWrittenKit() throws Exception {
+    void recordsThatThisComputerHasKitAfterVerifyingIt() throws Exception {
         Step step = step("desk");
         step.apply(cluster);
         for (String how : List.of("opened", "known")) {
@@ -102,7 +102,7 @@ class WriteRecoveryKitStepTest {
     }
 
     @Test
-    void renewedKeyMakesKitStaleAndIsRetained() throws Exception {
+    void addsRenewedSealingKeyToKitAndKeepsItAfterClusterLosesIt() throws Exception {
         Step step = step("desk");
         step.apply(cluster);
         KubernetesManifest renewed = SealedSecretsManifests.key(SealingKeyFixtures.newer());
@@ -251,9 +251,12 @@ class WriteRecoveryKitStepTest {
         return YamlDocuments.toManifest(secret);
     }
 
-    /** "Start from this kit" with the same file rewrites the kit before cert-manager is installed. */
+    /**
+     * Restoring from the same file that the cluster uses as its own kit rewrites that kit before cert-manager is
+     * installed.
+     */
     @Test
-    void retainsAccountNotYetInCluster() throws Exception {
+    void keepsAcmeAccountInKitWhileClusterLacksIt() throws Exception {
         ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "letsencrypt-production-account");
         KubernetesManifest kept = SealedSecretsManifests.plainSecret(
                 account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account")));
@@ -276,7 +279,7 @@ class WriteRecoveryKitStepTest {
     }
 
     @Test
-    void namesStaleSupportingFiles() throws Exception {
+    void reportsOutdatedReadmeAndServerTokenByFileName() throws Exception {
         step("desk").apply(cluster);
         assertEquals(
                 "recovery kit is outdated: README.txt",
@@ -288,7 +291,7 @@ class WriteRecoveryKitStepTest {
     }
 
     @Test
-    void reportsWhenNoCopyLocationIsNoted() throws Exception {
+    void reportsWhenNoBackupLocationIsRecorded() throws Exception {
         Step step = step("");
         step.apply(cluster);
         assertTrue(evidenceOf(step.probe(cluster)).endsWith(", no backup location recorded"));
@@ -315,7 +318,7 @@ class WriteRecoveryKitStepTest {
     }
 
     @Test
-    void verifiedKitNeedsNoPassphraseUntilChange() throws Exception {
+    void verifiedKitNeedsNoPassphraseUntilKitOrKeysChange() throws Exception {
         Step step = step("desk");
         step.apply(cluster);
         step.probe(cluster);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -24,7 +24,7 @@ class CheckLocalVolumesStepTest {
     private ProbeResult probe(boolean accept) throws ProblemException, InterruptedException {
         return new CheckLocalVolumesStep(
                         cluster.remainingSpec(),
-                        new NodeRemoval(cluster.departingNode(), new AcceptedRisks(true, accept), null),
+                        new NodeRemovalRequest(cluster.departingNode(), new AcceptedRemovalRisks(true, accept), null),
                         cluster.ports())
                 .probe(cluster);
     }
@@ -72,7 +72,7 @@ class CheckLocalVolumesStepTest {
     }
 
     @Test
-    void locatesUnboundHostPathByItsPod() throws Exception {
+    void attributesHostPathVolumeWithoutAffinityToNodeOfItsPod() throws Exception {
         cluster.addVolume("folder", "claimRef: {namespace: apps, name: folder}, hostPath: {path: /srv/folder}");
         assertInstanceOf(ProbeResult.Satisfied.class, probe(false));
         cluster.addPod(

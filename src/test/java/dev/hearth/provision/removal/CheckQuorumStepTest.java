@@ -3,7 +3,7 @@ package dev.hearth.provision.removal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
@@ -26,14 +26,14 @@ class CheckQuorumStepTest {
     }
 
     @Test
-    void ignoresReadyButUnreachableServer() throws Exception {
+    void doesNotCountReadyButUnreachableServerAsHealthy() throws Exception {
         RemovalFixture cluster = new RemovalFixture(3);
         cluster.stopK3s("node2");
         assertEquals("removal-loses-quorum", probeResult(cluster, true));
     }
 
     @Test
-    void ignoresReachableButNotReadyServer() throws Exception {
+    void doesNotCountReachableButNotReadyServerAsHealthy() throws Exception {
         RemovalFixture cluster = new RemovalFixture(3);
         cluster.apis.setCondition("node2", "Ready", "Unknown");
         assertEquals("removal-loses-quorum", probeResult(cluster, true));
@@ -72,7 +72,8 @@ class CheckQuorumStepTest {
     /** Returns the evidence, or the problem's id. */
     private static String probeResult(RemovalFixture cluster, boolean accept)
             throws ProblemException, InterruptedException {
-        NodeRemoval removal = new NodeRemoval(cluster.departingNode(), new AcceptedRisks(accept, false), null);
+        NodeRemovalRequest removal =
+                new NodeRemovalRequest(cluster.departingNode(), new AcceptedRemovalRisks(accept, false), null);
         return switch (new CheckQuorumStep(cluster.remainingSpec(), removal, cluster.ports()).probe(cluster)) {
             case ProbeResult.Satisfied satisfied ->
                 satisfied.evidence().message().english();

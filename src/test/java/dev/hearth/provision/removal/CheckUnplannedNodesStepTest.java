@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
-import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 

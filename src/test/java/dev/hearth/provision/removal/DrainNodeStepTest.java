@@ -12,7 +12,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.simulator.fixture.RecordingApis;
+import dev.hearth.simulator.fixture.RecordingKubernetesApis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -89,7 +89,9 @@ class DrainNodeStepTest {
     private void blockEviction(String pod, int times) {
         AtomicInteger remaining = new AtomicInteger(times);
         cluster.apis.intercept((verb, ref) -> {
-            if (verb == RecordingApis.Verb.EVICT && ref.name().equals(pod) && remaining.getAndDecrement() > 0) {
+            if (verb == RecordingKubernetesApis.Verb.EVICT
+                    && ref.name().equals(pod)
+                    && remaining.getAndDecrement() > 0) {
                 throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod))
                         .withRetry(RetryHint.SOON)
                         .asException();
@@ -98,7 +100,7 @@ class DrainNodeStepTest {
     }
 
     private List<String> evicted() {
-        return cluster.apis.requested(RecordingApis.Verb.EVICT).stream()
+        return cluster.apis.requested(RecordingKubernetesApis.Verb.EVICT).stream()
                 .map(ObjectRef::name)
                 .toList();
     }

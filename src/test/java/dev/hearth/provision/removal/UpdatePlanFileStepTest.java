@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.provision.step.StepIds;
@@ -18,7 +18,8 @@ class UpdatePlanFileStepTest {
         RemovalFixture cluster = new RemovalFixture(3);
         Plan plan = RemovalPlanFactory.removeNodePlan(
                 cluster.remainingSpec(),
-                new NodeRemoval(cluster.departingNode(), new AcceptedRisks(true, false), new FakeInventory()),
+                new NodeRemovalRequest(
+                        cluster.departingNode(), new AcceptedRemovalRisks(true, false), new FakeInventory()),
                 cluster.ports());
         assertTrue(dependsOn(plan, RemovalStepIds.DELETE_NODE)
                 && dependsOn(plan, RemovalStepIds.uninstall(cluster.departingNode())));
@@ -32,7 +33,7 @@ class UpdatePlanFileStepTest {
                 plan.ordinal(prerequisite).orElseThrow());
     }
 
-    private static final class FakeInventory implements NodeInventory {
+    private static final class FakeInventory implements PlanFileNodeList {
         @Override
         public String location() {
             return "home.yaml";

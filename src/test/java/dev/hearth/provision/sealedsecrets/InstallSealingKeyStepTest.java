@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.sealedsecrets;
 
-import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
+import static dev.hearth.simulator.fixture.ProbeResultAssertions.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -152,7 +152,7 @@ class InstallSealingKeyStepTest {
     }
 
     @Test
-    void addsKeyThatOnlyKitHas() throws Exception {
+    void addsKeyThatIsInRecoveryKitButNotInCluster() throws Exception {
         putKit(OLD_KIT, "K10bbbb::server:x", SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         cluster.secrets.put(SecretRef.restorePassphrase(), Secret.of("old"));
@@ -196,7 +196,8 @@ class InstallSealingKeyStepTest {
         putKeyWithMetadata(
                 SealedSecretsManifests.key(SealingKeyFixtures.upstream()),
                 Map.of("resourceVersion", "8", "generateName", "sealed-secrets-key"));
-        assertEquals(2, probeKeys(step("")).all().size(), "the controller already has a key that it generated");
+        assertEquals(
+                2, probeKeys(step("")).all().size(), "the controller already knows a key that it generated itself");
     }
 
     @Test

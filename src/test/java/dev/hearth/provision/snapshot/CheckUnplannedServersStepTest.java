@@ -10,7 +10,10 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class CheckUnplannedServersStepTest {
-    /** 29 s is the slowest failover measured, with the lease that slow disks get. */
+    /**
+     * 29 s is the slowest VIP failover measured. It occurred with the longer kube-vip lease that clusters with slow
+     * disks use.
+     */
     @Test
     void waitsLongEnoughForSlowVipFailover() throws Exception {
         StepFixture fixture = StepFixture.withEmptyNodes();

@@ -22,11 +22,11 @@ class AcceleratedClockTest {
         assertFalse(woken.isDone());
         Instant before = clock.now();
         clock.setFactor(10_000_000);
-        assertFalse(clock.now().isBefore(before), "time never goes back");
+        assertFalse(clock.now().isBefore(before), "the clock never moves backwards");
         assertEquals(10_000_000, clock.factor());
         assertTrue(
                 woken.join().isAfter(before.plus(Duration.ofMinutes(50))),
-                "it slept for as long as it wanted to, by this clock");
+                "the thread slept for the requested simulated time");
     }
 
     private static Instant sleepOneHour(AcceleratedClock clock) {

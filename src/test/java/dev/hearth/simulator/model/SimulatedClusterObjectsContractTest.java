@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
-import dev.hearth.contract.ClusterObjectsContract;
+import dev.hearth.contract.KubernetesObjectsContract;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.port.KubernetesApi;
@@ -9,7 +9,7 @@ import dev.hearth.simulator.SingleServerFixture;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 
-class SimulatedClusterObjectsContractTest extends ClusterObjectsContract {
+class SimulatedClusterObjectsContractTest extends KubernetesObjectsContract {
     private static final KubernetesManifest CONTROLLER = new KubernetesManifest(
             new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
             "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: controller\n  namespace: metallb-system\n");

@@ -15,12 +15,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
@@ -69,18 +69,19 @@ class ComponentCardsTest {
     void assignsSharedStepsToComponents() {
         assertEquals(K3S, steps.ownerOf(ordinal("node2/join-server")));
         assertEquals(SEALED_SECRETS, steps.ownerOf(ordinal("desktop/recovery-kit")));
-        assertEquals(CERT_MANAGER, steps.ownerOf(ordinal(StepNames.RECOVERY_KIT_COMPLETE)));
+        assertEquals(CERT_MANAGER, steps.ownerOf(ordinal(WellKnownStepIds.RECOVERY_KIT_COMPLETE)));
     }
 
     @Test
     void derivesBuildProgressFromSteps() {
         StepId first = firstStep(TRAEFIK);
         assertEquals(ComponentState.WAITING, runState(TRAEFIK));
-        emit(new RunEvent.StepActing(first, 1, Message.EMPTY, List.of()));
+        emit(new RunEvent.StepActing(first, 1, LocalizableMessage.EMPTY, List.of()));
         assertEquals(ComponentState.INSTALLING, runState(TRAEFIK));
-        emit(new RunEvent.StepVerifying(first, 1, Message.EMPTY, Message.EMPTY, Duration.ZERO, PROBLEM));
+        emit(new RunEvent.StepVerifying(
+                first, 1, LocalizableMessage.EMPTY, LocalizableMessage.EMPTY, Duration.ZERO, PROBLEM));
         assertEquals(ComponentState.STALLED, runState(TRAEFIK));
-        emit(new RunEvent.StepDone(first, Evidence.NONE, Duration.ZERO));
+        emit(new RunEvent.StepDone(first, StepEvidence.NONE, Duration.ZERO));
         assertEquals(ComponentState.INSTALLING, runState(TRAEFIK), "between two steps");
         satisfy(TRAEFIK);
         assertEquals(ComponentState.INSTALLED, runState(TRAEFIK));
@@ -90,7 +91,7 @@ class ComponentCardsTest {
     @Test
     void marksOnlyTheFailedComponentAndNodeAsFailed() {
         StepId join = StepId.of("node2/join-server");
-        emit(new RunEvent.StepActing(StepId.of("node3/upload-k3s"), 1, Message.EMPTY, List.of()));
+        emit(new RunEvent.StepActing(StepId.of("node3/upload-k3s"), 1, LocalizableMessage.EMPTY, List.of()));
         emit(new RunEvent.StepFailed(join, PROBLEM));
         emit(new RunEvent.StepSkipped(firstStep(SEALED_SECRETS), join));
         emit(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ZERO));
@@ -105,7 +106,7 @@ class ComponentCardsTest {
 
     @Test
     void neverShowsComponentsOfExistingClusterAsWaiting() {
-        emit(new RunEvent.StepActing(StepId.of("node3/join-server"), 1, Message.EMPTY, List.of()));
+        emit(new RunEvent.StepActing(StepId.of("node3/join-server"), 1, LocalizableMessage.EMPTY, List.of()));
         satisfy(KUBE_VIP);
         for (OperationType operation : List.of(OperationType.GROWTH, OperationType.REPAIR)) {
             List<ComponentCard> shown =
@@ -137,7 +138,7 @@ class ComponentCardsTest {
     void keepsHealthAndDriftIndependent() {
         satisfy(METALLB);
         satisfy(ARGO_CD);
-        emit(new RunEvent.StepWouldAct(firstStep(TRAEFIK), Message.EMPTY, List.of(), true));
+        emit(new RunEvent.StepWouldAct(firstStep(TRAEFIK), LocalizableMessage.EMPTY, List.of(), true));
         emit(new RunEvent.StepUnknown(firstStep(CERT_MANAGER), "cluster/kubeconfig", List.of()));
 
         List<ComponentCard> shown = cards.forCluster(List.of(down(METALLB), healthy(TRAEFIK)), run()::step, List.of());
@@ -210,11 +211,11 @@ class ComponentCardsTest {
     }
 
     private static ComponentHealth down(ComponentId id) {
-        return new ComponentHealth(id, ComponentHealth.State.DOWN, "v1", Message.EMPTY, List.of(PROBLEM));
+        return new ComponentHealth(id, ComponentHealth.State.DOWN, "v1", LocalizableMessage.EMPTY, List.of(PROBLEM));
     }
 
     private static ComponentHealth healthy(ComponentId id) {
-        return new ComponentHealth(id, ComponentHealth.State.HEALTHY, "v1", Message.EMPTY, List.of());
+        return new ComponentHealth(id, ComponentHealth.State.HEALTHY, "v1", LocalizableMessage.EMPTY, List.of());
     }
 
     private void emit(RunEvent event) {
@@ -224,7 +225,7 @@ class ComponentCardsTest {
     private void satisfy(ComponentId id) {
         steps.stepsOf(id)
                 .forEach(ordinal -> emit(
-                        new RunEvent.StepSatisfied(prepared.plan().info(ordinal).id(), Evidence.NONE)));
+                        new RunEvent.StepSatisfied(prepared.plan().info(ordinal).id(), StepEvidence.NONE)));
     }
 
     private RunState run() {

@@ -8,7 +8,7 @@ import javafx.geometry.Orientation;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.Test;
 
-/** Measuring needs no window. */
+/** Tests the size cache without a window, which measuring does not need. */
 class CachingVBoxTest {
     /** Behaves like wrapping text: the wider it is, the less height it needs. */
     private static final class WrappingRegion extends Region {

@@ -56,7 +56,7 @@ class SegmentedControlIT {
     }
 
     @Test
-    void tabStopsOnceOnSelectionAndArrowsMoveIt() {
+    void selectedButtonIsOnlyTabStopAndArrowKeysChangeSelection() {
         Fx.run(() -> control.select(1));
         assertEquals("before", Fx.get(() -> stage.getScene().getFocusOwner().getId()));
         assertEquals("way-b", press(KeyCode.TAB));

@@ -27,13 +27,19 @@ class StableWidthsIT {
         TableView<String> table = Fx.get(() -> table(100, 140, 82, 160));
         Pane container = new Pane(table);
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, container, 800, 300));
-        assertEquals(List.of(100.0, 140.0, 82.0, 278.0), widths(stage, table, 600), "the last one has the rest");
+        assertEquals(
+                List.of(100.0, 140.0, 82.0, 278.0),
+                widths(stage, table, 600),
+                "the last column takes the remaining width");
         List<Double> narrow = widths(stage, table, 300);
-        assertEquals(300, narrow.stream().mapToDouble(Double::doubleValue).sum(), "all are in sight");
+        assertEquals(300, narrow.stream().mapToDouble(Double::doubleValue).sum(), "all columns are visible");
         assertTrue(narrow.get(1) > narrow.get(0) && narrow.get(0) > narrow.get(2), narrow::toString);
         assertEquals(List.of(100.0, 140.0, 82.0, 278.0), widths(stage, table, 600));
         Fx.run(() -> table.resizeColumn(table.getColumns().get(1), 60));
-        assertEquals(List.of(100.0, 200.0, 82.0, 218.0), widths(stage, table, 600), "a long name can be read");
+        assertEquals(
+                List.of(100.0, 200.0, 82.0, 218.0),
+                widths(stage, table, 600),
+                "a column widened by the user keeps its width");
         widths(stage, table, 300);
         assertEquals(List.of(100.0, 200.0, 82.0, 218.0), widths(stage, table, 600));
         Fx.run(stage::close);

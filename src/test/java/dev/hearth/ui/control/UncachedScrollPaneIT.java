@@ -19,7 +19,7 @@ class UncachedScrollPaneIT {
     void doesNotCacheViewport() {
         assertTrue(
                 isViewportCached(() -> new ScrollPane(new Label("text"))),
-                "the toolkit keeps one: when it does no more, Scroll can go");
+                "the standard ScrollPane caches its viewport; if it no longer does, UncachedScrollPane can be removed");
         assertFalse(isViewportCached(() -> new UncachedScrollPane(new Label("text"))));
     }
 

@@ -126,7 +126,7 @@ class AutosaveTest {
         assertEquals(
                 "draft",
                 saveResults.getLast().orElseThrow().args().get("code"),
-                "nobody is told to try what Hearth tries");
+                "the message does not ask the user to retry, because Hearth retries automatically");
         adapters.store.problem = Optional.empty();
         autosave.flush();
         assertEquals(Optional.empty(), saveResults.getLast());
@@ -169,7 +169,7 @@ class AutosaveTest {
     }
 
     @Test
-    void reportsConflictUntilClusterIsReopened() throws Exception {
+    void reportsConcurrentEditConflictUntilClusterIsReopened() throws Exception {
         openStored();
         ClusterDraft external = UiSamples.draft().withoutNode("node3");
         adapters.store.save(external);
@@ -207,7 +207,7 @@ class AutosaveTest {
     }
 
     @Test
-    void storesOpenedPlanFileWhenItIsRun() throws Exception {
+    void storesDraftFromPlanFileWhenRunStarts() throws Exception {
         ClusterDraft file = UiSamples.draft().withAccepted(Set.of("node1/res.mem"));
         adapters.store.add(UiSamples.draft());
         autosave.open(file, Optional.of(UiSamples.draft()));

@@ -92,10 +92,10 @@ class KeychainSyncTest {
                                 draft.get(),
                                 Map.of(SUDO, Secret.of("one"), SecretRef.dnsCredential(), Secret.of("key")))),
                 keychain.entries(),
-                "the nodes' once, for all");
+                "a password shared by all nodes is stored once");
         int callsBefore = keychain.accessCount;
         sync.saveSecrets();
-        assertEquals(callsBefore, keychain.accessCount, "nothing new");
+        assertEquals(callsBefore, keychain.accessCount, "unchanged secrets are not written again");
         enterSudoPasswordForAllNodes("two");
         sync.saveSecrets();
         assertEquals(Secret.of("two"), keychain.entries().get(name).get(SUDO));
@@ -104,11 +104,11 @@ class KeychainSyncTest {
         assertEquals(
                 Secret.of("key"),
                 adapters.secrets.find(SecretRef.dnsCredential()).orElseThrow(),
-                "Hearth still has it until it is closed");
+                "the secret stays in memory until Hearth exits");
     }
 
     @Test
-    void remembersSettingBeforeAnySecretIsEntered() {
+    void staysEnabledBeforeAnySecretIsEntered() {
         setEnabled(true);
         open(UiSamples.draft());
         assertTrue(draft.keychainStateProperty().get().enabled());
@@ -123,12 +123,15 @@ class KeychainSyncTest {
         adapters.secrets.put(SecretRef.gitToken(), Secret.of("typed"));
         open(UiSamples.draft());
         assertTrue(draft.keychainStateProperty().get().enabled());
-        assertEquals(1, draft.keychainStateProperty().get().loadCount(), "pages judge anew");
+        assertEquals(
+                1,
+                draft.keychainStateProperty().get().loadCount(),
+                "pages are prompted to re-check for missing secrets");
         assertEquals(Optional.of(Secret.of("kept")), adapters.secrets.find(SUDO));
         assertEquals(
                 Optional.of(Secret.of("typed")),
                 adapters.secrets.find(SecretRef.gitToken()),
-                "what was typed counts more");
+                "a typed secret takes precedence over the stored one");
         sync.saveSecrets();
         assertEquals(
                 entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))),
@@ -136,11 +139,11 @@ class KeychainSyncTest {
         open(UiSamples.draft().withName("cabin"));
         assertFalse(draft.keychainStateProperty().get().enabled());
         assertEquals(Optional.empty(), adapters.secrets.find(SUDO));
-        assertEquals(1, keychain.entries().size(), "opening another one removes nothing");
+        assertEquals(1, keychain.entries().size(), "opening another cluster deletes no keychain entry");
     }
 
     @Test
-    void withholdsSecretsFromHostsChangedInPlanFile() {
+    void doesNotLoadSecretWhenPlanFileChangesItsHost() {
         ClusterDraft stored = UiSamples.draft();
         keychain.add(
                 stored.name(),
@@ -163,8 +166,8 @@ class KeychainSyncTest {
     }
 
     /**
-     * A credential loaded from the keychain is not applied to a cluster that has another one. If it were stored
-     * earlier, the new credential would never reach the cluster.
+     * A credential loaded from the keychain is never applied to a cluster that already has another one. If a new
+     * credential were stored before the run, it would therefore never reach the cluster.
      */
     @Test
     void storesDnsCredentialOfExistingClusterOnlyAfterSuccessfulRun() {
@@ -186,7 +189,7 @@ class KeychainSyncTest {
         assertEquals(
                 entry(draft.get(), Map.of(SecretRef.gitToken(), Secret.of("token"))),
                 keychain.entries().get(name),
-                "it is asked for again");
+                "the new credential is not stored yet, so it would be requested again");
         for (RunEvent.Outcome outcome : List.of(RunEvent.Outcome.FAILED, RunEvent.Outcome.READY)) {
             assertEquals(Optional.of(Secret.of("new")), secrets.findEntered(credential));
             draft.lastRunProperty()
@@ -194,7 +197,10 @@ class KeychainSyncTest {
                             .apply(new JournalEntry(1, UiSamples.NOW, new RunEvent.RunEnded(outcome, Duration.ZERO)))));
         }
         assertEquals(Secret.of("new"), keychain.entries().get(name).get(credential));
-        assertEquals(Optional.empty(), secrets.findEntered(credential), "the cluster may get another one from now on");
+        assertEquals(
+                Optional.empty(),
+                secrets.findEntered(credential),
+                "an applied credential no longer counts as newly entered");
     }
 
     @Test
@@ -240,7 +246,7 @@ class KeychainSyncTest {
         keychain.setLocked(false);
         adapters.secrets.put(SecretRef.dnsCredential(), Secret.of("key"));
         sync.saveSecrets();
-        assertEquals(callsBefore, keychain.accessCount, "nobody is asked to unlock it at every page");
-        assertEquals(stored, keychain.entries().get(name), "nothing is written over what was not read");
+        assertEquals(callsBefore, keychain.accessCount, "the user is not asked to unlock the keychain on every page");
+        assertEquals(stored, keychain.entries().get(name), "entries that could not be read are not overwritten");
     }
 }

@@ -24,7 +24,7 @@ class UndoHistoryTest {
         FieldModel field = FieldModel.at(draft, "name", ClusterDraft::name, ClusterDraft::withName);
         field.onFocusLost(history::commit);
         List.of("h", "ho", "hou", "house").forEach(field.textProperty()::set);
-        assertTrue(history.undoableProperty().get(), "also before it is left");
+        assertTrue(history.undoableProperty().get(), "typing can be undone before the field loses the focus");
         field.markTouched();
         List.of("houses", "housetop").forEach(field.textProperty()::set);
         history.undo();
@@ -51,7 +51,7 @@ class UndoHistoryTest {
     }
 
     @Test
-    void undoLeavesOtherPartsOfDraftUnchanged() {
+    void undoLeavesOtherSectionsOfDraftUnchanged() {
         history.runAsStep(() -> draft.edit(current -> current.withName("one")));
         draft.edit(current -> current.withNodes(List.of()));
         history.undo();

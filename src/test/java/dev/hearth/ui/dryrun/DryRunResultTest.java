@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DryRunResultTest {
-    private static final StepId CERTIFICATE = StepId.of(StepNames.CERTIFICATE);
+    private static final StepId CERTIFICATE = StepId.of(WellKnownStepIds.CERTIFICATE);
 
     @Test
     void listsChangesInPlanOrderRegardlessOfProbeOrder() throws Exception {
@@ -44,7 +44,7 @@ class DryRunResultTest {
             result = result.with(
                     new RunEvent.StepWouldAct(
                             StepId.of(step),
-                            Message.verbatim("absent"),
+                            LocalizableMessage.verbatim("absent"),
                             List.of(new PlannedChange(PlannedChange.Verb.WRITE, step, target)),
                             false),
                     prepared);
@@ -71,10 +71,10 @@ class DryRunResultTest {
                                 .spec())
                         .orElseThrow());
         DryRunResult fresh = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), Evidence.NONE), prepared)
-                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), Evidence.NONE), prepared);
+                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), StepEvidence.NONE), prepared)
+                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), StepEvidence.NONE), prepared);
         assertFalse(fresh.isInstallStarted());
-        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), Evidence.NONE), prepared)
+        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), StepEvidence.NONE), prepared)
                 .isInstallStarted());
     }
 
@@ -86,35 +86,36 @@ class DryRunResultTest {
                 .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
-        Map<StepId, Evidence> before = new java.util.HashMap<>();
+        Map<StepId, StepEvidence> before = new java.util.HashMap<>();
         prepared.spec()
                 .nodes()
                 .forEach(node -> before.put(
                         StepId.of(node.name() + "/connect"),
-                        Evidence.of(
-                                Message.EMPTY,
+                        StepEvidence.of(
+                                LocalizableMessage.EMPTY,
                                 new StepFact.SshConnection(node.access().destination()))));
         DryRunResult connectedOnly = DryRunResult.empty()
                 .with(
                         new RunEvent.StepSatisfied(
-                                StepId.of("node2/connect"), Evidence.of(Message.verbatim("ssh admin@192.168.1.12"))),
+                                StepId.of("node2/connect"),
+                                StepEvidence.of(LocalizableMessage.verbatim("ssh admin@192.168.1.12"))),
                         prepared);
         assertTrue(
-                new ResumedBuild(before, Optional.empty()).usesSameMachines(prepared.spec()),
-                "before anybody has looked");
-        assertTrue(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        assertFalse(new ResumedBuild(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        before.put(StepId.of("node2/install"), Evidence.NONE);
-        assertFalse(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        assertTrue(new ResumedBuild(
+                new ResumedBuildCheck(before, Optional.empty()).usesSameMachines(prepared.spec()),
+                "the machines count as the same before any dry run has finished");
+        assertTrue(new ResumedBuildCheck(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertFalse(new ResumedBuildCheck(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        before.put(StepId.of("node2/install"), StepEvidence.NONE);
+        assertFalse(new ResumedBuildCheck(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertTrue(new ResumedBuildCheck(
                         before,
                         Optional.of(connectedOnly.with(
-                                new RunEvent.StepSatisfied(StepId.of("node2/config"), Evidence.NONE), prepared)))
+                                new RunEvent.StepSatisfied(StepId.of("node2/config"), StepEvidence.NONE), prepared)))
                 .usesSameMachines(prepared.spec()));
     }
 
     @Test
-    void attachesMissingSecretToItsField() throws Exception {
+    void attachesMissingSecretProblemToInputField() throws Exception {
         PreparedPlan prepared = new FakeAdapters()
                 .useCases()
                 .buildCluster()
@@ -137,19 +138,20 @@ class DryRunResultTest {
                 .orElseThrow();
         PreparedPlan prepared = new FakeAdapters().useCases().buildCluster().plan(spec);
         assertEquals(
-                Optional.of(Evidence.of(Message.verbatim("until 2027-01-01"))),
+                Optional.of(StepEvidence.of(LocalizableMessage.verbatim("until 2027-01-01"))),
                 DryRunResult.empty()
                         .with(
                                 new RunEvent.StepSatisfied(
-                                        CERTIFICATE, Evidence.of(Message.verbatim("until 2027-01-01"))),
+                                        CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("until 2027-01-01"))),
                                 prepared)
-                        .evidence(StepNames.CERTIFICATE));
+                        .evidence(WellKnownStepIds.CERTIFICATE));
         assertEquals(
                 Optional.empty(),
                 DryRunResult.empty()
                         .with(
-                                new RunEvent.StepWouldAct(CERTIFICATE, Message.verbatim("absent"), List.of(), false),
+                                new RunEvent.StepWouldAct(
+                                        CERTIFICATE, LocalizableMessage.verbatim("absent"), List.of(), false),
                                 prepared)
-                        .evidence(StepNames.CERTIFICATE));
+                        .evidence(WellKnownStepIds.CERTIFICATE));
     }
 }

@@ -65,7 +65,7 @@ class DryRunTaskTest {
     void batchesEntriesInOrderWhileFxThreadIsBusy() {
         start();
         assertTrue(task.isRunning());
-        assertTrue(fxQueue.size() < 5, "its thread gets one task, not one for each entry");
+        assertTrue(fxQueue.size() < 5, "the FX thread gets one task per batch, not one per entry");
         drainFxQueue();
         assertEquals(1, batches.size());
         List<JournalEntry> all = batches.getFirst();
@@ -76,13 +76,16 @@ class DryRunTaskTest {
         assertFalse(task.isRunning());
     }
 
-    /** The FX thread immediately runs tasks that it submits to itself. */
+    /**
+     * The FX thread immediately runs tasks that it submits to itself, so the next batch must be scheduled through
+     * another thread.
+     */
     @Test
     void yieldsFxThreadBetweenBatches() {
         Deque<Runnable> background = new ArrayDeque<>();
         start(new DryRunTask(adapters.useCases().runPlan(), background::add, Runnable::run));
         background.remove().run();
-        assertEquals(1, batches.size(), "all that came since waits for its turn");
+        assertEquals(1, batches.size(), "entries that arrived later wait for the next batch");
         background.remove().run();
         assertEquals(2, batches.size());
         assertTrue(DryRunTask.containsRunEnd(batches.getLast()));

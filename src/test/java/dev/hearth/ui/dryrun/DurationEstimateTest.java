@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Edge;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class DurationEstimateTest {
     private static final StepId DOWNLOAD = StepId.of("desktop/download-k3s");
     private static final StepId START = StepId.of("cluster/start-server");
-    private static final StepId CERTIFICATE = StepId.of(StepNames.CERTIFICATE);
+    private static final StepId CERTIFICATE = StepId.of(WellKnownStepIds.CERTIFICATE);
     private static final long BYTES = 50_000_000;
 
     /** Three sequential steps: a download, a server start of 100 s and a certificate of 100 s. */
@@ -54,7 +54,7 @@ class DurationEstimateTest {
     private record StubStep(StepInfo info) implements Step {
         @Override
         public ProbeResult probe(StepContext context) {
-            return ProbeResult.satisfied(Message.EMPTY);
+            return ProbeResult.satisfied(LocalizableMessage.EMPTY);
         }
 
         @Override
@@ -129,8 +129,12 @@ class DurationEstimateTest {
                 : Optional.empty());
         PreparedPlan prepared = prepared(withHistory, false);
         DryRunResult dryRun = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(CERTIFICATE, Evidence.of(Message.verbatim("there"))), prepared)
-                .with(new RunEvent.StepSatisfied(DOWNLOAD, Evidence.of(Message.verbatim("there"))), prepared);
+                .with(
+                        new RunEvent.StepSatisfied(CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        prepared)
+                .with(
+                        new RunEvent.StepSatisfied(DOWNLOAD, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        prepared);
         assertEquals(
                 new DurationEstimate(range(40, 60), range(0, 0), 1, 1, 3),
                 DurationEstimate.of(prepared, dryRun, Optional.empty()));
@@ -140,8 +144,12 @@ class DurationEstimateTest {
     void estimatesDownloadsFromConnectionSpeed() {
         PreparedPlan prepared = prepared(plan, false);
         DryRunResult dryRun = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(START, Evidence.of(Message.verbatim("there"))), prepared)
-                .with(new RunEvent.StepSatisfied(CERTIFICATE, Evidence.of(Message.verbatim("there"))), prepared);
+                .with(
+                        new RunEvent.StepSatisfied(START, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        prepared)
+                .with(
+                        new RunEvent.StepSatisfied(CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        prepared);
         assertEquals(
                 range(8, 15),
                 DurationEstimate.of(
@@ -149,7 +157,7 @@ class DurationEstimateTest {
                                 dryRun,
                                 downloadEstimate(Optional.of(BYTES), Optional.of(BYTES / 10), Duration.ZERO))
                         .total(),
-                "as the last one came");
+                "the speed of the last download is used");
         assertEquals(
                 range((int) (BYTES / DurationEstimate.FAST_BYTES_PER_SECOND), (int)
                         (BYTES / DurationEstimate.SLOW_BYTES_PER_SECOND)),
@@ -161,7 +169,7 @@ class DurationEstimateTest {
                 DurationEstimate.of(
                                 prepared, dryRun, downloadEstimate(Optional.empty(), Optional.of(BYTES), Duration.ZERO))
                         .total(),
-                "nobody knows how long the file is");
+                "the file size is unknown");
     }
 
     @Test
@@ -197,7 +205,7 @@ class DurationEstimateTest {
                                 Optional.of(new DownloadEstimate(
                                         List.of(), images, false, Optional.empty(), Optional.empty())))
                         .total(),
-                "earlier runs pulled too");
+                "the durations of earlier runs already include image pulls");
     }
 
     @Test

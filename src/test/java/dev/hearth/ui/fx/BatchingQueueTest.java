@@ -22,7 +22,7 @@ class BatchingQueueTest {
         assertFalse(queue.add(2));
         assertFalse(queue.add(3));
         assertEquals(List.of(1, 2), queue.drain(2));
-        assertFalse(queue.add(4), "somebody is still on the way");
+        assertFalse(queue.add(4), "the scheduled consumer is still draining the queue");
         assertEquals(List.of(3, 4), queue.drain(9));
         assertEquals(List.of(), queue.drain(9));
         assertTrue(queue.add(5));

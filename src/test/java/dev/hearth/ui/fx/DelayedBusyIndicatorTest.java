@@ -25,7 +25,7 @@ class DelayedBusyIndicatorTest {
     private record ScheduledTask(long at, Runnable task) {}
 
     private Runnable schedule(Duration delay, Runnable task) {
-        assertEquals(Optional.empty(), scheduled, "one pause at a time");
+        assertEquals(Optional.empty(), scheduled, "only one timer runs at a time");
         scheduled = Optional.of(new ScheduledTask(now + delay.toMillis(), task));
         return () -> scheduled = Optional.empty();
     }

@@ -37,7 +37,7 @@ class ThemeIT {
         }
     }
 
-    /** Otherwise the page layout would shift. */
+    /** A change in height would shift the page layout. */
     @Test
     void primaryButtonKeepsHeightWhenFocused() {
         for (Theme theme : Theme.values()) {

@@ -35,7 +35,7 @@ class GraphModelTest {
                 new TreeSet<>(model.groups().stream()
                         .map(group -> name(model, group.index()))
                         .toList()),
-                "k3s on node1 has a second part, because the credentials come between its start and its being Ready");
+                "k3s on node1 has a second group, because credentials are fetched before the node is Ready");
     }
 
     @Test
@@ -46,24 +46,25 @@ class GraphModelTest {
                 .toList();
         assertTrue(links.contains("kube-vip@cluster>join@node2"), links.toString());
         assertTrue(links.contains("k3s@node1#2>kube-vip@cluster?"), links.toString());
-        assertFalse(links.contains("kube-vip@cluster>join@node3"), "it follows from the join before: " + links);
-        assertFalse(links.contains("nodes@node2>join@node2?"), "it follows from k3s on node2: " + links);
+        assertFalse(
+                links.contains("kube-vip@cluster>join@node3"), "the link is implied by the previous join: " + links);
+        assertFalse(links.contains("nodes@node2>join@node2?"), "the link is implied by k3s on node2: " + links);
     }
 
     @Test
     void keepsHardLinkImpliedOnlyByRecommendedLinks() {
-        GroupLink hard = new GroupLink(0, 1, Edge.Strength.HARD, List.of("edge.a"));
-        GroupLink recommended = new GroupLink(1, 2, Edge.Strength.GUIDANCE, List.of("edge.b"));
-        GroupLink hardShortcut = new GroupLink(0, 2, Edge.Strength.HARD, List.of("edge.c"));
+        StepGroupLink hard = new StepGroupLink(0, 1, Edge.Strength.HARD, List.of("edge.a"));
+        StepGroupLink recommended = new StepGroupLink(1, 2, Edge.Strength.GUIDANCE, List.of("edge.b"));
+        StepGroupLink hardShortcut = new StepGroupLink(0, 2, Edge.Strength.HARD, List.of("edge.c"));
         assertEquals(
                 List.of(hard, recommended, hardShortcut),
                 TransitiveReduction.of(List.of(hard, recommended, hardShortcut), false),
-                "guidance does not stand in for a hard link");
+                "a recommended link does not imply a hard link");
         assertEquals(
                 List.of(hard, recommended),
                 TransitiveReduction.of(List.of(hard, recommended, hardShortcut), true),
-                "unless it holds");
-        GroupLink recommendedShortcut = new GroupLink(0, 2, Edge.Strength.GUIDANCE, List.of("edge.c"));
+                "an enforced recommended link implies a hard link");
+        StepGroupLink recommendedShortcut = new StepGroupLink(0, 2, Edge.Strength.GUIDANCE, List.of("edge.c"));
         assertEquals(
                 List.of(hard, recommended),
                 TransitiveReduction.of(List.of(hard, recommended, recommendedShortcut), false));
@@ -87,7 +88,7 @@ class GraphModelTest {
                 }
             }
             assertEquals(plan.size(), seen.cardinality(), context);
-            for (GroupLink link : model.links()) {
+            for (StepGroupLink link : model.links()) {
                 assertTrue(link.from() < link.to(), context + " " + link);
             }
             for (int step = 0; step < plan.size(); step++) {

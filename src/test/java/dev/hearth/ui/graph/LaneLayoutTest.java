@@ -50,7 +50,9 @@ class LaneLayoutTest {
         String rendering = LayoutTextRenderer.render(model, layout.layOut(input));
         Path approved = Path.of("src/test/resources/dev/hearth/ui/graph/three-servers.txt");
         assertEquals(
-                Files.readString(approved), rendering, "look at it, and when it is better, put it into " + approved);
+                Files.readString(approved),
+                rendering,
+                "review the new rendering and, if it is an improvement, save it to " + approved);
     }
 
     private static Input layoutInput(GraphModel model, Random random) {

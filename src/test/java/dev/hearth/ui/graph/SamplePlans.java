@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.ProbeResult;
@@ -152,12 +152,12 @@ public final class SamplePlans {
 
             @Override
             public ProbeResult probe(StepContext context) {
-                return ProbeResult.satisfied(Message.verbatim("there"));
+                return ProbeResult.satisfied(LocalizableMessage.verbatim("there"));
             }
 
             @Override
             public void apply(StepContext context) {
-                context.log(Message.verbatim("act"));
+                context.log(LocalizableMessage.verbatim("act"));
             }
         });
     }

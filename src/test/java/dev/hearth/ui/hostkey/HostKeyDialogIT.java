@@ -63,8 +63,8 @@ class HostKeyDialogIT {
     }
 
     /**
-     * Uses only the keyboard. The safe answer has the focus, and it is the only one available until the check box is
-     * selected.
+     * Uses only the keyboard. The button that refuses the key has the focus, and is the only one enabled until the
+     * check box is selected.
      */
     @Test
     void acceptsChangedKeyOnlyAfterConfirmation() {

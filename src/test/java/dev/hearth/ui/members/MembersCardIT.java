@@ -97,7 +97,8 @@ class MembersCardIT {
     @ParameterizedTest
     @CsvSource({"376", "506"})
     void doesNotTruncateTitleNextToLongNote(int width) {
-        MemberWatch.State unreachable = new MemberWatch.State(MEMBERS, Optional.of(UiSamples.NOW), Optional.empty());
+        ClusterNodeWatch.State unreachable =
+                new ClusterNodeWatch.State(MEMBERS, Optional.of(UiSamples.NOW), Optional.empty());
         Stage stage = Fx.get(() -> Screenshots.show(
                 Theme.LIGHT,
                 new MembersCard(

@@ -43,7 +43,7 @@ class StepDetailPaneIT {
         Fx.run(() -> {
             pane.setVvalue(1);
             detail.set(Optional.of(step(1, StepStatus.DONE)));
-            assertEquals(1, pane.getVvalue(), "who reads on is not sent back");
+            assertEquals(1, pane.getVvalue(), "an update of the same step keeps the scroll position");
             detail.set(Optional.of(step(2, StepStatus.WAITING)));
             assertEquals(0, pane.getVvalue());
             stage.close();

@@ -47,7 +47,7 @@ class MapViewportTest {
     }
 
     @Test
-    void reachesSameMaximumZoomForOddPrefix() {
+    void zoomsInTo256CellsEvenWhenPrefixLengthIsOdd() {
         MapViewport viewport = MapViewport.wholeSubnet(Cidr.of("10.0.0.0/21"));
         assertEquals(512, viewport.zoomed(true, 0).grid().cells());
         assertEquals(256, viewport.zoomed(true, 0).zoomed(true, 0).grid().cells());

@@ -101,7 +101,7 @@ class SubnetMapIT {
         assertEquals(
                 List.of("192.168.1.216-192.168.1.237", "192.168.1.217"),
                 List.of(network().pool(), network().traefik()),
-                "Traefik on it holds nobody's end");
+                "the pool can be resized at the address of the ingress IP");
     }
 
     @Test

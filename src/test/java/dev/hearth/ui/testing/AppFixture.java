@@ -12,8 +12,8 @@ import dev.hearth.port.PreferencesStore;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
-import dev.hearth.ui.page.run.BatchRelay;
-import dev.hearth.ui.page.run.FrameBatchRelay;
+import dev.hearth.ui.page.run.FxThreadBatchDispatcher;
+import dev.hearth.ui.page.run.PerFrameBatchDispatcher;
 import dev.hearth.ui.window.AdaptersFactory;
 import dev.hearth.ui.window.MainWindow;
 import dev.hearth.ui.window.UiEnvironment;
@@ -74,14 +74,17 @@ public final class AppFixture implements AutoCloseable {
     private boolean closed;
 
     /** Delivers each event in its own FX task, so that the display does not depend on batching. */
-    private static final class UnbatchedRelay implements BatchRelay {
+    private static final class UnbatchedRelay implements FxThreadBatchDispatcher {
         @Override
         public <T> Consumer<T> connect(Consumer<List<T>> sink) {
             return item -> UiThread.runLater(() -> sink.accept(List.of(item)));
         }
     }
 
-    /** Runs tasks with a short delay immediately. Later tasks never run, because time stands still. */
+    /**
+     * Runs tasks with a short delay immediately. Tasks with a longer delay never run, because the test clock does not
+     * advance.
+     */
     private static Runnable runIfImminent(Duration delay, Runnable task) {
         if (delay.compareTo(Duration.ofSeconds(1)) <= 0) {
             task.run();
@@ -146,7 +149,7 @@ public final class AppFixture implements AutoCloseable {
                 background,
                 realTime ? this::schedule : AppFixture::runIfImminent,
                 realTime ? InstantSource.system() : clock::now,
-                realTime ? new FrameBatchRelay() : new UnbatchedRelay(),
+                realTime ? new PerFrameBatchDispatcher() : new UnbatchedRelay(),
                 desktop);
         window = Fx.get(
                 () -> new MainWindow(adaptersFactory, environment, Theme.LIGHT, Screenshots.WIDTH, Screenshots.HEIGHT));

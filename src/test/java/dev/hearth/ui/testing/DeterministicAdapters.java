@@ -8,13 +8,13 @@ import dev.hearth.application.practice.SimulationSpeed;
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.StepOrder;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
@@ -34,7 +34,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** The Practice homelab with the real plans and the real engine, driven by a clock that makes every run identical. */
+/**
+ * The simulated homelab of Practice mode with the real plans and the real engine, driven by a clock that makes every
+ * run identical.
+ */
 public final class DeterministicAdapters extends ForwardingAdapters {
     /** The name of the engine thread that probes steps ahead of their turn. */
     private static final String SPECULATIVE_PROBE_THREAD = "scout";
@@ -56,8 +59,8 @@ public final class DeterministicAdapters extends ForwardingAdapters {
     }
 
     /**
-     * Starts concurrent steps one after another and disables speculative probes, whose progress depends on thread
-     * timing.
+     * Wraps a step so that concurrent steps start one after another. It also disables speculative probes (probes made
+     * ahead of a step's turn), whose progress depends on thread timing.
      */
     private record SerializedStep(Step step, DeterministicClock clock) implements Step {
         @Override
@@ -68,7 +71,7 @@ public final class DeterministicAdapters extends ForwardingAdapters {
         @Override
         public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
             if (SPECULATIVE_PROBE_THREAD.equals(Thread.currentThread().getName())) {
-                return ProbeResult.needed(Message.verbatim("not its turn"));
+                return ProbeResult.needed(LocalizableMessage.verbatim("not its turn"));
             }
             clock.sleep(Duration.ZERO);
             return step.probe(context);
@@ -168,9 +171,9 @@ public final class DeterministicAdapters extends ForwardingAdapters {
         }
 
         @Override
-        public RunPlan runPlan() {
+        public RunPreparedPlan runPlan() {
             DeterministicClock runClock = clock;
-            return new RunPlan(
+            return new RunPreparedPlan(
                     clock,
                     nodeAccess(),
                     journals(),

@@ -39,7 +39,10 @@ public final class DeterministicClock implements EngineClock {
         return now;
     }
 
-    /** A thread that is not a step of the run sleeps briefly in real time, and the clock does not advance. */
+    /**
+     * Sleeps in simulated time. A thread that does not belong to a step of the run sleeps briefly in real time instead,
+     * and the clock does not advance.
+     */
     @Override
     public synchronized void sleep(Duration duration) throws InterruptedException {
         String threadName = Thread.currentThread().getName();
@@ -72,8 +75,8 @@ public final class DeterministicClock implements EngineClock {
     }
 
     /**
-     * Advances the clock by half a minute and keeps it still during the dry run, whose duration would otherwise depend
-     * on a race between the steps and the speculative probe.
+     * Advances the clock by half a minute and then freezes it for the dry run, whose duration would otherwise depend on
+     * a race between the steps and the thread that probes them ahead of their turn.
      */
     synchronized void onDryRunStarted() {
         now = now.plus(DRY_RUN_INTERVAL);

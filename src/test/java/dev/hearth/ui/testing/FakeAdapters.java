@@ -7,8 +7,8 @@ import dev.hearth.application.UseCases;
 import dev.hearth.application.practice.SimulationSpeed;
 import dev.hearth.application.run.JournalStore;
 import dev.hearth.bootstrap.ForwardingAdapters;
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
@@ -66,15 +66,15 @@ public final class FakeAdapters extends ForwardingAdapters {
     public final RecordingKeychain keychain = new RecordingKeychain();
     public final RecordingGitRemotes git = new RecordingGitRemotes(homelab);
     public boolean practice;
-    /** If present, the problem that denies access during runs. */
+    /** If present, runs fail with this problem when they access the nodes or the Git repository. */
     public Optional<Problem> accessProblem = Optional.empty();
 
     public int prepareCount;
     /** The result of importing a cluster. */
-    public Optional<AdoptionResult> adoption = Optional.empty();
+    public Optional<ClusterImportResult> adoption = Optional.empty();
     /** The servers found through a kubeconfig. */
     public Optional<List<ClusterDraft.Node>> servers = Optional.empty();
-    /** The suggested commits for the repository. */
+    /** The suggested Git commits that raise replica counts. */
     public List<ReplicaIncrease> replicaIncreases = List.of();
     /** The number of import requests. */
     public int adoptionCount;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
-import dev.hearth.ui.page.run.BatchRelay;
+import dev.hearth.ui.page.run.FxThreadBatchDispatcher;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** A stand-in for the FX thread, for testing view models with real background work but without a toolkit. */
-public final class FakeFxThread implements Executor, BatchRelay, AutoCloseable {
+public final class FakeFxThread implements Executor, FxThreadBatchDispatcher, AutoCloseable {
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
 
     /** Ignores tasks after shutdown, as the FX thread does. */
@@ -34,7 +34,7 @@ public final class FakeFxThread implements Executor, BatchRelay, AutoCloseable {
         try {
             return executor.submit(task).get(1, TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            throw new AssertionError("on the window's thread", e);
+            throw new AssertionError("A task on the fake FX thread failed or timed out", e);
         }
     }
 
@@ -67,7 +67,7 @@ public final class FakeFxThread implements Executor, BatchRelay, AutoCloseable {
             satisfied.get(5, TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             satisfied.cancel(true);
-            throw new AssertionError("waited in vain for: " + description, e);
+            throw new AssertionError("Timed out waiting until " + description, e);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.hearth.ui.testing;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -95,13 +95,13 @@ final class FakeSteps {
             List<PlannedChange> changes = ((StubStep) step).changes();
             events.add(new RunEvent.StepProbing(id));
             if (changes.isEmpty()) {
-                events.add(new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned"))));
+                events.add(new RunEvent.StepSatisfied(id, StepEvidence.of(LocalizableMessage.verbatim("as planned"))));
             } else if (mode == RunEvent.Mode.DRY_RUN) {
-                events.add(new RunEvent.StepWouldAct(id, Message.verbatim("missing"), changes, false));
+                events.add(new RunEvent.StepWouldAct(id, LocalizableMessage.verbatim("missing"), changes, false));
             } else {
-                events.add(new RunEvent.StepActing(id, 1, Message.verbatim("missing"), changes));
-                events.add(
-                        new RunEvent.StepDone(id, Evidence.of(Message.verbatim("as planned")), Duration.ofSeconds(2)));
+                events.add(new RunEvent.StepActing(id, 1, LocalizableMessage.verbatim("missing"), changes));
+                events.add(new RunEvent.StepDone(
+                        id, StepEvidence.of(LocalizableMessage.verbatim("as planned")), Duration.ofSeconds(2)));
             }
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(72)));
@@ -109,9 +109,9 @@ final class FakeSteps {
     }
 
     /**
-     * Returns the events of a dry run that is denied access. If the nodes are inaccessible, all steps that are not
-     * local are skipped. If the repository is inaccessible, only the last step fails, and the newest node has pending
-     * changes.
+     * Returns the events of a dry run that is denied access. If the nodes are inaccessible, all steps that do not run
+     * on the workstation are skipped. If the Git repository is inaccessible, only the last step fails, and the newest
+     * node has pending changes.
      */
     static List<RunEvent> accessDeniedEvents(Plan plan, Problem problem) {
         List<RunEvent> events = new ArrayList<>();
@@ -127,8 +127,10 @@ final class FakeSteps {
                         id.equals(plan.steps().getLast().info().id())
                                 ? new RunEvent.StepFailed(id, problem)
                                 : newest.equals(step.info().node()) && !changes.isEmpty()
-                                        ? new RunEvent.StepWouldAct(id, Message.verbatim("missing"), changes, false)
-                                        : new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned"))));
+                                        ? new RunEvent.StepWouldAct(
+                                                id, LocalizableMessage.verbatim("missing"), changes, false)
+                                        : new RunEvent.StepSatisfied(
+                                                id, StepEvidence.of(LocalizableMessage.verbatim("as planned"))));
             }
             events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));
             return events;
@@ -145,7 +147,8 @@ final class FakeSteps {
                     id.value().endsWith("/connect")
                             ? new RunEvent.StepFailed(id, problem)
                             : id.value().startsWith("download")
-                                    ? new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned")))
+                                    ? new RunEvent.StepSatisfied(
+                                            id, StepEvidence.of(LocalizableMessage.verbatim("as planned")))
                                     : new RunEvent.StepSkipped(id, connectStep));
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));
@@ -169,7 +172,7 @@ final class FakeSteps {
     private record StubStep(StepInfo info, List<PlannedChange> changes) implements Step {
         @Override
         public ProbeResult probe(StepContext context) {
-            return ProbeResult.satisfied(Message.verbatim("as planned"));
+            return ProbeResult.satisfied(LocalizableMessage.verbatim("as planned"));
         }
 
         @Override

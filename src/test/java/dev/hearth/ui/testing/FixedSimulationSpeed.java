@@ -12,6 +12,6 @@ final class FixedSimulationSpeed implements SimulationSpeed {
 
     @Override
     public void setFactor(double factor) {
-        throw new UnsupportedOperationException("time stands still");
+        throw new UnsupportedOperationException("The speed of the test clock cannot be changed");
     }
 }

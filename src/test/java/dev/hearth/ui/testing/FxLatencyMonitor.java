@@ -46,7 +46,7 @@ public final class FxLatencyMonitor implements AutoCloseable {
         sampler.start();
     }
 
-    /** Names the step that subsequent stalls belong to. */
+    /** Names the benchmark step that subsequent stalls are attributed to. */
     public void startStep(String name) {
         step = name;
     }

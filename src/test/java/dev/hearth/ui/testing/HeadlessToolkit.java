@@ -40,7 +40,7 @@ public final class HeadlessToolkit implements BeforeAllCallback, AfterEachCallba
 
         @Override
         public void publish(LogRecord logRecord) {
-            // Tests run on the class path, but the application does not.
+            // Ignore the warning about running JavaFX from the class path. Tests do that, but the application does not.
             boolean relevant = !logRecord.getMessage().startsWith("Unsupported JavaFX configuration")
                     && !IGNORED_WARNINGS.matcher(logRecord.getMessage()).find();
             if (relevant && logRecord.getLevel().intValue() >= Level.WARNING.intValue()) {

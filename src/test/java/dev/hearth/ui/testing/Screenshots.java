@@ -142,18 +142,19 @@ public final class Screenshots {
             return;
         }
         Fx.run(() -> {
-            // A tree indents a row by what it had measured when the row was added, and a text area keeps its initial
-            // row height. Refresh both, since everything is measured by this point.
+            // A tree view indents a row by the width that it had measured when the row was added, and a text area keeps
+            // its initial row height. Refresh both, since everything has been measured by this point.
             scene.getRoot().lookupAll(".tree-view").forEach(tree -> ((TreeView<?>) tree).refresh());
             scene.getRoot().lookupAll(".text-area").forEach(area -> remeasureRows((TextArea) area));
         });
         settle(scene.getWindow());
         Fx.run(() -> invalidateLayout(scene.getRoot()));
-        // The pointer may rest on a control, or on one that was there before the layout settled.
+        // Move the pointer away, because it may be hovering over a control, or over the place where a control was
+        // before the layout settled.
         new FxRobot().moveTo(0, 0);
         if (Fx.get(() -> scene.getRoot().lookupAll(".button").stream().anyMatch(Node::isHover))) {
-            // The pointer enters every new window at its corner, where all buttons are before layout. The next frame
-            // updates the hover state.
+            // The pointer enters every new window at its top-left corner, where all buttons are before the first
+            // layout. Wait for the next frame, which updates the hover state.
             awaitFrame(scene);
         }
         settle(scene.getWindow());
@@ -196,7 +197,7 @@ public final class Screenshots {
         }
     }
 
-    /** A text area measures its rows only when their number changes. */
+    /** Makes a text area measure its rows again, which it otherwise does only when their number changes. */
     private static void remeasureRows(TextArea area) {
         int rows = area.getPrefRowCount();
         area.setPrefRowCount(rows + 1);

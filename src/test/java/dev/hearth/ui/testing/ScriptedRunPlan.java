@@ -3,12 +3,12 @@ package dev.hearth.ui.testing;
 
 import dev.hearth.application.Adapters;
 import dev.hearth.application.run.ActiveRun;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.engine.state.RunEvent;
 import java.util.function.Consumer;
 
 /** Hands runs to a test instead of the engine, so that the test decides which events arrive, and when. */
-public abstract class ScriptedRunPlan extends RunPlan {
+public abstract class ScriptedRunPlan extends RunPreparedPlan {
     protected ScriptedRunPlan(Adapters adapters) {
         super(
                 adapters.engineClock(),

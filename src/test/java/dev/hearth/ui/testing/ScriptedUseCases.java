@@ -13,10 +13,10 @@ import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
-import dev.hearth.domain.cluster.AdoptionResult;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
@@ -104,7 +104,7 @@ final class ScriptedUseCases extends UseCases {
     }
 
     @Override
-    public RunPlan runPlan() {
+    public RunPreparedPlan runPlan() {
         return new ScriptedRunPlan(adapters) {
             /** Delivers all events before returning. */
             @Override
@@ -170,7 +170,7 @@ final class ScriptedUseCases extends UseCases {
     public ImportCluster importCluster() {
         return new ImportCluster(ports, adapters.hosts(), adapters.apis(), adapters.network(), adapters.kubeconfigs()) {
             @Override
-            public AdoptionResult discover(ClusterDraft seed) throws ProblemException {
+            public ClusterImportResult discover(ClusterDraft seed) throws ProblemException {
                 adapters.adoptionCount++;
                 return adapters.adoption.orElseThrow(() -> Problem.blocking(
                                 ProblemCode.ADOPT_NO_SERVER, Map.of("host", "192.168.1.11", "found", "k3s absent"))

@@ -71,7 +71,7 @@ public final class SessionFixture {
                 background,
                 (delay, task) -> () -> {},
                 () -> UiSamples.NOW,
-                new DirectRelay(),
+                new DirectBatchDispatcher(),
                 desktop);
         return new SessionFixture(adapters, new WizardSession(adapters, environment, new StubWindowActions()), desktop);
     }

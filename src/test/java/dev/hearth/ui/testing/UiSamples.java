@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.cluster.ClusterImportResult;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
@@ -57,11 +57,11 @@ public final class UiSamples {
                         2,
                         startedAt.plusSeconds(9),
                         new RunEvent.StepActing(
-                                StepId.of("node1/upload-k3s"), 1, Message.verbatim("missing"), List.of())));
+                                StepId.of("node1/upload-k3s"), 1, LocalizableMessage.verbatim("missing"), List.of())));
     }
 
     /** Returns the import result for a cluster that Hearth did not create. */
-    public static AdoptionResult adoption() {
+    public static ClusterImportResult adoption() {
         return adoption(
                 "192.168.1.200",
                 List.of(
@@ -72,7 +72,7 @@ public final class UiSamples {
     }
 
     /** Returns an import result without a VIP, as most installers leave a cluster. */
-    public static AdoptionResult adoptionWithoutVip() {
+    public static ClusterImportResult adoptionWithoutVip() {
         return adoption(
                 "192.168.1.11",
                 List.of(
@@ -83,10 +83,10 @@ public final class UiSamples {
     }
 
     /** Returns an import result whose subnet has no space for the addresses that a plan needs. */
-    public static AdoptionResult incompleteAdoption() {
-        AdoptionResult complete = adoption();
+    public static ClusterImportResult incompleteAdoption() {
+        ClusterImportResult complete = adoption();
         ClusterDraft.Network lan = complete.draft().network();
-        return new AdoptionResult(
+        return new ClusterImportResult(
                 complete.draft()
                         .withNetwork(new ClusterDraft.Network(
                                 lan.subnet(), lan.gateway(), lan.dns(), "", lan.vip(), "", "", "")),
@@ -94,7 +94,7 @@ public final class UiSamples {
                 List.of());
     }
 
-    private static AdoptionResult adoption(String api, List<String> untouched, List<Problem> remarks) {
+    private static ClusterImportResult adoption(String api, List<String> untouched, List<Problem> remarks) {
         List<ClusterDraft.Node> nodes = draft().nodes().stream()
                 .map(node -> new ClusterDraft.Node(
                         node.name(), node.host(), "", "server", "", ClusterDraft.Ssh.empty(), "yes"))
@@ -108,7 +108,7 @@ public final class UiSamples {
                 "192.168.1.201-192.168.1.220",
                 "192.168.1.201",
                 "");
-        return new AdoptionResult(
+        return new ClusterImportResult(
                 draft().withNetwork(network)
                         .withNodes(nodes)
                         .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")),
@@ -116,7 +116,10 @@ public final class UiSamples {
                 remarks);
     }
 
-    /** Returns the links of a fast network, except for one firewall and one slow cable. */
+    /**
+     * Returns the links between the nodes of a fast network, in which one link is blocked by a firewall and one is
+     * slow.
+     */
     private static List<NodeLink> links() {
         List<String> ports = List.of("10250/tcp", "8472/udp", "6443/tcp", "2379/tcp", "2380/tcp");
         return List.of(
@@ -181,7 +184,10 @@ public final class UiSamples {
         return new DiscoveredDevice(Ipv4.of(address), NOW, new TreeSet<>(List.of(port)), mac, name);
     }
 
-    /** Returns a draft with the VIP on a node, the address pool in the DHCP range, and a gateway in another subnet. */
+    /**
+     * Returns a draft whose VIP is a node's address, whose MetalLB pool overlaps the DHCP range, and whose gateway is
+     * in another subnet.
+     */
     public static ClusterDraft conflictingDraft() {
         ClusterDraft.Network n = draft().network();
         return draft().withNetwork(new ClusterDraft.Network(

@@ -52,12 +52,12 @@ class CaretBlinkTimeoutIT {
         assertFalse(isBlinking(field));
         KeyboardDriver.pressChord(KeyCode.LEFT);
         assertTrue(isBlinking(field));
-        assertEquals(1, Fx.get(scheduled::size), "it will rest again");
+        assertEquals(1, Fx.get(scheduled::size), "the timeout is scheduled again");
         Fx.run(() -> scheduled.removeFirst().run());
         Fx.run(() -> WindowHelper.setFocused(stage, false));
         Fx.run(() -> WindowHelper.setFocused(stage, true));
-        assertTrue(isBlinking(field), "for who comes back");
-        assertEquals(1, Fx.get(scheduled::size), "and rests after that, too");
+        assertTrue(isBlinking(field), "the caret blinks when the window regains the focus");
+        assertEquals(1, Fx.get(scheduled::size), "the timeout is scheduled again after the window regains the focus");
         Fx.run(stage::close);
     }
 

@@ -4,8 +4,8 @@ package dev.hearth.ui.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
@@ -74,7 +74,7 @@ class ClusterImportIT {
     }
 
     private void type(String selector, String text) {
-        // A choice button and a text field can share an id.
+        // Look up all matches, because a choice button and a text field can share an id.
         Fx.run(() -> window.session.view().lookupAll(selector).stream()
                 .filter(TextInputControl.class::isInstance)
                 .forEach(field -> ((TextInputControl) field).setText(text)));
@@ -146,11 +146,11 @@ class ClusterImportIT {
 
     @Test
     void skipsCompletePagesOfIncompleteImport() {
-        AdoptionResult complete = UiSamples.adoption();
+        ClusterImportResult complete = UiSamples.adoption();
         List<ClusterDraft.Node> nodes = new ArrayList<>(complete.draft().nodes());
         nodes.set(2, new ClusterDraft.Node("node3", "", "", "agent", "", ClusterDraft.Ssh.empty(), "yes"));
-        adapters.adoption =
-                Optional.of(new AdoptionResult(complete.draft().withNodes(nodes), complete.unmanaged(), List.of()));
+        adapters.adoption = Optional.of(
+                new ClusterImportResult(complete.draft().withNodes(nodes), complete.unmanaged(), List.of()));
         open();
         click("#welcome-adoption");
         type("#name", "home");

@@ -78,9 +78,9 @@ class CrossPageStateTest {
         nodes.select(2);
         nodes.field("nodes.host").textProperty().set("192.168.1.77");
         wizard.goToReached(PageId.REVIEW);
-        assertEquals(List.of(""), openCheckCodes(), "another machine");
+        assertEquals(List.of(""), openCheckCodes(), "a different machine has not been checked");
         wizard.next();
-        assertEquals(PageId.NODES, wizard.currentProperty().get(), "where that is mended");
+        assertEquals(PageId.NODES, wizard.currentProperty().get(), "Next leads to the page where the checks are run");
 
         adapters.preflight = spec -> UiSamples.reportWithFindings();
         nodes.runPreflight(() -> {});
@@ -95,11 +95,11 @@ class CrossPageStateTest {
         wizard.goToReached(PageId.RECOVERY);
         enterPassphrase("lantern-orbit-mussel-thirtene", STRONG_PASSPHRASE);
         wizard.goToReached(PageId.REVIEW);
-        assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "also what goes on");
+        assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "this also applies to a resumed build");
         assertEquals(
                 Optional.empty(),
                 adapters.secrets.find(SecretRef.recoveryPassphrase()),
-                "neither kit nor keychain gets it");
+                "the passphrase reaches neither the recovery kit nor the keychain");
         wizard.next();
         assertEquals(PageId.RECOVERY, wizard.currentProperty().get());
         assertEquals(
@@ -133,7 +133,7 @@ class CrossPageStateTest {
     }
 
     @Test
-    void dropsDecisionsWhenNodeIsRemovedOrReplaced() {
+    void dropsPreflightDecisionsWhenNodeIsRemovedOrReplaced() {
         PreflightDecisions decisions = new PreflightDecisions(
                 Set.of("node3/res.mem", "node1/res.mem", "lan/192.168.1.200"), Set.of("node3/net.fw"));
         PreflightDecisions remaining = new PreflightDecisions(Set.of("node1/res.mem", "lan/192.168.1.200"), Set.of());
@@ -143,11 +143,11 @@ class CrossPageStateTest {
         nodes.remove();
         assertEquals(remaining, draft.get().decisions());
         nodes.history().undo();
-        assertEquals(decisions, draft.get().decisions(), "with the machine it comes back");
+        assertEquals(decisions, draft.get().decisions(), "undoing the removal restores the decisions");
 
         nodes.select(2);
         nodes.field("nodes.host").textProperty().set("192.168.1.7");
-        assertEquals(decisions, draft.get().decisions(), "while it is typed nothing is lost");
+        assertEquals(decisions, draft.get().decisions(), "the decisions are kept while the host is being typed");
         nodes.field("nodes.host").textProperty().set("192.168.1.77");
         nodes.field("nodes.host").markTouched();
         assertEquals(remaining, draft.get().decisions());
@@ -172,7 +172,7 @@ class CrossPageStateTest {
         nodes.field("nodes.ssh.key").markTouched();
         assertEquals(List.of(FieldPath.node(1, "ssh.key")), keyProblems());
         nodes.remove();
-        assertEquals(List.of(), keyProblems(), "the next node has its place now");
+        assertEquals(List.of(), keyProblems(), "the problem does not move to the node that now has this index");
     }
 
     private List<FieldPath> keyProblems() {

@@ -49,9 +49,9 @@ class ExecutorDelaySchedulerTest {
     @Test
     void reportsExceptionToUncaughtHandler() throws Exception {
         scheduler.schedule(Duration.ZERO, () -> {
-            throw new IllegalStateException("of a save");
+            throw new IllegalStateException("simulated task failure");
         });
-        assertEquals("of a save", fault.get(10, TimeUnit.SECONDS).getMessage());
+        assertEquals("simulated task failure", fault.get(10, TimeUnit.SECONDS).getMessage());
     }
 
     @Test

@@ -198,7 +198,7 @@ class KeyboardTourIT {
         tour.awaitHostKeyDialog();
         keyboard.press(KeyCode.ESCAPE);
         tour.awaitHostKeyDialogClosed("test-connection");
-        // While the test runs, the same button cancels it.
+        // Wait before pressing the button again, because while the test runs the same button cancels it.
         Fx.await(
                 "the connection test has finished",
                 () -> tour.text("test-connection").equals(idleLabel));
@@ -218,7 +218,8 @@ class KeyboardTourIT {
         app.screenshot("preflight");
         tour.toggleFault("vip-taken");
         keyboard.tabTo("preflight-run").press(KeyCode.ENTER);
-        // While the checks run there are no known problems either, and Next waits for them.
+        // Wait for the result itself: the problem count is also zero while the checks run, and Next would wait for
+        // them.
         Fx.await(
                 "the preflight checks have finished",
                 () -> app.window().session().nodes().preflight().isResultCurrent());
@@ -623,7 +624,7 @@ class KeyboardTourIT {
         assertEquals(null, Fx.get(() -> app.scene().lookup("#done-admin-password")));
     }
 
-    /** Asserts that one Tab cycle reaches these controls and those that surround every page. */
+    /** Asserts that one Tab cycle reaches these controls and those of the wizard's frame, which every page has. */
     private void assertTabReachesFrameAnd(String... ids) {
         tour.assertTabReaches(
                 Stream.concat(FRAME_CONTROLS.stream(), Stream.of(ids)).toArray(String[]::new));

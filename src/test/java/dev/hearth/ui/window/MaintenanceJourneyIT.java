@@ -17,7 +17,7 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.clusterimport.ClusterImport;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow;
 import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.cluster.ClusterViewModel;
@@ -106,7 +106,7 @@ class MaintenanceJourneyIT {
     private void awaitHealthCheck() {
         fxThread.execute(cluster::onEnter);
         fxThread.await(
-                "it was looked at",
+                "the health check has finished",
                 () -> cluster.refreshedAtProperty().getValue().isPresent());
     }
 
@@ -116,7 +116,7 @@ class MaintenanceJourneyIT {
         fxThread.run(() -> maintenance.openAndConfirm(OperationType.REMOVAL, "node3", "node3", true));
         assertTrue(outcomes.take());
         fxThread.await(
-                "it is struck here",
+                "the node is removed from the draft",
                 () -> draft.get().nodes().stream()
                         .map(ClusterDraft.Node::name)
                         .toList()
@@ -140,7 +140,7 @@ class MaintenanceJourneyIT {
         assertTrue(outcomes.take());
         fxThread.run(() -> maintenance.openConfirmation(OperationType.SNAPSHOT));
         fxThread.await(
-                "they are listed",
+                "the snapshots are listed",
                 () -> maintenance.snapshotsProperty().getValue().value().isPresent());
         EtcdSnapshot taken = fxThread.get(() -> maintenance
                 .snapshotsProperty()
@@ -157,7 +157,7 @@ class MaintenanceJourneyIT {
                 fxThread.get(() -> cluster.refreshedAtProperty().getValue().orElseThrow());
         fxThread.run(cluster::onEnter);
         fxThread.await(
-                "it was looked at again",
+                "the cluster has been refreshed",
                 () -> cluster.refreshedAtProperty()
                         .getValue()
                         .filter(before::isBefore)
@@ -167,7 +167,7 @@ class MaintenanceJourneyIT {
 
     @Test
     void importsExistingClusterUnderAnotherName() throws Exception {
-        ClusterImport.Imported second = importAsSecond();
+        ClusterImportWorkflow.Imported second = importAsSecond();
         assertEquals(
                 List.of(),
                 ClusterDraftValidator.validate(second.draft()).problems().stream()
@@ -196,13 +196,13 @@ class MaintenanceJourneyIT {
                                 .load(adapters.kubeconfig(draft.get().name())))
                 .objects()
                 .delete(kubeVip);
-        ClusterImport.Imported second = importAsSecond();
+        ClusterImportWorkflow.Imported second = importAsSecond();
         assertTrue(second.complete());
         assertEquals("192.168.5.11", second.draft().network().vip());
         fxThread.run(() -> autosave.open(second.draft(), Optional.of(second.draft())));
         awaitHealthCheck();
         fxThread.await(
-                "it is healthy",
+                "the cluster is healthy",
                 () -> adapters.clusters().list().stream()
                         .filter(saved -> saved.name().equals("second"))
                         .flatMap(saved -> saved.lastHealthCheck().stream())
@@ -211,10 +211,10 @@ class MaintenanceJourneyIT {
     }
 
     /** Imports the cluster through its first server, under another name. */
-    private ClusterImport.Imported importAsSecond() throws Exception {
+    private ClusterImportWorkflow.Imported importAsSecond() throws Exception {
         ExistingClusterImportViewModel adoption =
                 fxThread.get(() -> new ViewModelFactory(adapters).clusterImport(context));
-        BlockingQueue<ClusterImport.Imported> imported = new LinkedBlockingQueue<>();
+        BlockingQueue<ClusterImportWorkflow.Imported> imported = new LinkedBlockingQueue<>();
         ClusterDraft original = draft.get();
         fxThread.run(() -> {
             adoption.arrival().onImported(imported::add);
@@ -229,7 +229,8 @@ class MaintenanceJourneyIT {
             adoption.nodes().field("ssh.sudo-password").textProperty().set("practice");
             adoption.lookUp();
         });
-        fxThread.await("it was asked", () -> !adoption.busyProperty().getValue());
+        fxThread.await(
+                "the server has been inspected", () -> !adoption.busyProperty().getValue());
         assertEquals(
                 Optional.empty(),
                 fxThread.get(() -> adoption.lookupProperty().getValue().problem()));

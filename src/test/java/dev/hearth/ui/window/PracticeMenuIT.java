@@ -50,16 +50,17 @@ class PracticeMenuIT {
                 // Pressing twice must create only one homelab.
                 app.window().startPractice();
             });
-            Fx.await("practice is open", () -> app.window().session() != realSession);
+            Fx.await("Practice mode has started", () -> app.window().session() != realSession);
             WizardSession first = app.window().session();
             choose(app, "practice-anew");
-            Fx.await("another homelab is open", () -> app.window().session() != first);
+            Fx.await("a new Practice session has started", () -> app.window().session() != first);
             assertEquals("practice", app.window().session().draft().get().name());
             choose(app, "practice-leave");
             assertSame(realSession, app.window().session());
             assertEquals("unsaved", realSession.draft().get().name());
             assertEquals(PageId.NODES, realSession.wizard().currentProperty().get());
-            assertEquals(null, Fx.get(() -> app.scene().lookup("#practice")), "home is no practice");
+            assertEquals(
+                    null, Fx.get(() -> app.scene().lookup("#practice")), "the real session shows no Practice badge");
         }
     }
 
@@ -86,7 +87,7 @@ class PracticeMenuIT {
         try (AppFixture app = new AppFixture(new FakeAdapters(), new InMemoryPreferencesStore(), german)) {
             app.startPractice();
             WizardViewModel wizard = app.window().session().wizard();
-            // Every step then shows a summary line.
+            // Mark all pages as reached, so that every entry of the step list shows a summary line.
             Fx.run(() -> wizard.reopen(wizard.pageIds(), PageId.NETWORK));
             app.resize(AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT);
             choose(app, "mishap-vip-taken");
@@ -122,7 +123,7 @@ class PracticeMenuIT {
                             .currentPage()
                             .problems()
                             .getValue()),
-                    "nothing is left to be entered");
+                    "no input is missing");
             assertEquals(
                     "The DNS credentials are read-only. Test the DNS credentials on the DNS & certificates page.",
                     guideText(app));
@@ -134,7 +135,7 @@ class PracticeMenuIT {
     }
 
     @Test
-    void acmeRateLimitFaultIsHitDuringBuild() throws Exception {
+    void acmeRateLimitFaultIsTriggeredDuringBuild() throws Exception {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             choose(app, "mishap-acme-rate-limit");
@@ -155,14 +156,14 @@ class PracticeMenuIT {
                     PageId.GIT,
                     app.window().session().wizard().currentProperty().get());
             fire(app, "git-test");
-            Fx.await("it is asked about", () -> app.scene().lookup("#host-key-refuse") != null);
+            Fx.await("the host key dialog is shown", () -> app.scene().lookup("#host-key-refuse") != null);
             fire(app, "host-key-refuse");
             awaitGuideNamesProblem(app, "The SSH host key of the Git host has changed");
         }
     }
 
     /**
-     * Waits until the guide names a problem.
+     * Waits until the Practice guide shows a problem.
      *
      * @param title the problem title, with its placeholders filled in
      */
@@ -187,10 +188,10 @@ class PracticeMenuIT {
             app.clock.pauseIn("node2/join-server", 3);
             PreparedPlan prepared = app.plan();
             Fx.run(() -> practiceSession.startRun(prepared));
-            Fx.await("the second server joins", app.clock::isPausedAndIdle);
+            Fx.await("the second server is joining", app.clock::isPausedAndIdle);
             choose(app, "practice-leave");
-            Fx.await("home is shown", () -> app.window().session() == realSession);
-            assertTrue(Fx.get(() -> practiceSession.mayClose(app.stage(), () -> {})), "its run has ended");
+            Fx.await("the real session is shown", () -> app.window().session() == realSession);
+            assertTrue(Fx.get(() -> practiceSession.mayClose(app.stage(), () -> {})), "the Practice run has ended");
         }
     }
 
@@ -198,20 +199,21 @@ class PracticeMenuIT {
     void closesWindowDuringPracticeRunWithoutConfirmation() throws Exception {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
-            assertEquals(null, Fx.get(() -> app.scene().lookup("#saved")), "nothing of it is kept");
+            assertEquals(null, Fx.get(() -> app.scene().lookup("#saved")), "Practice mode shows no save status");
             app.clock.pauseIn("node2/join-server", 3);
             PreparedPlan prepared = app.plan();
             Fx.run(() -> app.window().session().startRun(prepared));
-            Fx.await("the second server joins", app.clock::isPausedAndIdle);
+            Fx.await("the second server is joining", app.clock::isPausedAndIdle);
             List<String> closed = new CopyOnWriteArrayList<>();
             assertFalse(
-                    Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("closed"))), "its run ends first");
+                    Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("closed"))),
+                    "the window stays open until the run has ended");
             assertEquals(
                     1,
                     Fx.get(() -> Window.getWindows().stream()
                             .filter(Window::isShowing)
                             .count()),
-                    "there is nothing to lose");
+                    "no confirmation dialog is shown");
             Fx.await("the run has ended", () -> closed.equals(List.of("closed")));
         }
     }

@@ -59,10 +59,15 @@ class PreferencesIT {
             assertTrue(Fx.get(() -> app.scene().getPreferences().isReducedMotion()));
             choose(app, "proxy", 2);
             Fx.run(() -> ((TextField) app.scene().lookup("#preferences-proxy-own")).setText("proxy.home"));
-            assertEquals(ProxySetting.SYSTEM, Fx.get(this::savedPreferences).proxy(), "no address yet");
+            assertEquals(
+                    ProxySetting.SYSTEM,
+                    Fx.get(this::savedPreferences).proxy(),
+                    "an incomplete proxy address is not saved");
             Fx.run(() -> ((TextField) app.scene().lookup("#preferences-proxy-own")).setText("proxy.home:3128"));
             choose(app, "language", 2);
-            Fx.await("all is kept", () -> savedPreferences().language() == UserPreferences.Language.GERMAN);
+            Fx.await(
+                    "all preferences are saved",
+                    () -> savedPreferences().language() == UserPreferences.Language.GERMAN);
             assertEquals(
                     new UserPreferences(
                             UserPreferences.ThemeChoice.DARK,
@@ -80,7 +85,10 @@ class PreferencesIT {
     void userThemeOverridesSystemTheme() {
         preferencesStore.save(UserPreferences.DEFAULTS.withTheme(UserPreferences.ThemeChoice.DARK));
         try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
-            assertEquals(Theme.DARK, Fx.get(() -> Theme.of(app.scene())), "the desk itself is light");
+            assertEquals(
+                    Theme.DARK,
+                    Fx.get(() -> Theme.of(app.scene())),
+                    "the user's choice overrides the light system theme");
             Fx.run(() -> app.window().setSystemTheme(Theme.LIGHT));
             assertEquals(Theme.DARK, Fx.get(() -> Theme.of(app.scene())));
             Fx.run(() -> app.window().showPreferences());
@@ -104,7 +112,7 @@ class PreferencesIT {
                 assertEquals(List.of("~"), app.desktop.browsed);
                 app.keyboard.tabTo("preferences-data-change").press(KeyCode.SPACE);
                 Fx.await(
-                        "the folder is kept",
+                        "the data folder is saved",
                         () -> savedPreferences().dataDirectory().equals(Optional.of(Path.of("/srv/hearth"))));
                 app.keyboard.tabTo("preferences-close");
                 Screenshots.write(app.scene(), "preferences", theme);

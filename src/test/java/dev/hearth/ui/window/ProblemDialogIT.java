@@ -54,7 +54,7 @@ class ProblemDialogIT {
             app.keyboard.tabTo("problem-folder").press(KeyCode.SPACE);
             assertEquals(List.of("/home/robin/.local/state/hearth/faults"), app.desktop.browsed);
             app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
-            assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")), "one dialog for two faults");
+            assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")), "two internal errors open only one dialog");
             assertEquals("welcome-open-file", app.keyboard.focusedId());
         }
     }
@@ -72,7 +72,7 @@ class ProblemDialogIT {
                     .press(KeyCode.SPACE)
                     .tabTo("network-subnet")
                     .replaceText("192.168.7.0/24");
-            Fx.await("that it is not saved", () -> app.scene().lookup("#unsaved") != null);
+            Fx.await("the save failure is shown", () -> app.scene().lookup("#unsaved") != null);
             // Tab scrolls to the focused control using the positions from the last layout.
             Screenshots.settle(app.stage());
             app.keyboard.tabTo("unsaved").press(KeyCode.SPACE);
@@ -92,7 +92,7 @@ class ProblemDialogIT {
             fullDisk.store.problem = Optional.empty();
             Fx.run(() -> app.window().session().save());
             assertNull(Fx.get(() -> app.scene().lookup("#unsaved")));
-            assertTrue(Fx.get(() -> app.window().mayClose(app.stage(), () -> {})), "all is saved");
+            assertTrue(Fx.get(() -> app.window().mayClose(app.stage(), () -> {})), "all changes are saved");
         }
     }
 
@@ -100,7 +100,7 @@ class ProblemDialogIT {
     private static void assertCloseIsGuarded(AppFixture app, Path folder) {
         List<String> closed = new CopyOnWriteArrayList<>();
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("once"))));
-        Fx.await("it is asked", () -> app.scene().lookup("#unsaved-dialog") != null);
+        Fx.await("the unsaved changes dialog is shown", () -> app.scene().lookup("#unsaved-dialog") != null);
         assertEquals("unsaved-again", app.keyboard.focusedId());
         assertEquals(
                 List.of(),
@@ -111,7 +111,7 @@ class ProblemDialogIT {
         assertEquals(List.of(), closed);
 
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("again"))));
-        Fx.await("it is asked again", () -> app.scene().lookup("#unsaved-dialog") != null);
+        Fx.await("the unsaved changes dialog is shown again", () -> app.scene().lookup("#unsaved-dialog") != null);
         app.desktop.chosenPath = Optional.of(folder);
         app.keyboard.tabTo("unsaved-elsewhere").press(KeyCode.SPACE);
         Fx.await("the window closes", () -> closed.equals(List.of("again")));

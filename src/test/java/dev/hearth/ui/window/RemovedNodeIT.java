@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.bootstrap.PracticeAdapters;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -86,7 +86,7 @@ class RemovedNodeIT {
         fxThread.run(() -> autosave.open(plan, Optional.of(plan)));
         fxThread.execute(cluster::onEnter);
         fxThread.await(
-                "it was looked at",
+                "the health check has finished",
                 () -> cluster.refreshedAtProperty().getValue().isPresent());
         return spec;
     }
@@ -101,7 +101,7 @@ class RemovedNodeIT {
 
     private void assertDraftReloaded() throws Exception {
         fxThread.await(
-                "the window has the plan that is stored",
+                "the window has reloaded the stored plan",
                 () -> names(draft.get()).equals(List.of("node1", "node2", "node4")));
         autosave.flush();
         assertEquals(
@@ -123,7 +123,7 @@ class RemovedNodeIT {
         });
         PreparedPlan removal = adapters.useCases()
                 .removeNode()
-                .plan(spec, spec.nodes().get(2), new AcceptedRisks(true, false), Optional.empty());
+                .plan(spec, spec.nodes().get(2), new AcceptedRemovalRisks(true, false), Optional.empty());
         assertEquals(
                 RunEvent.Outcome.READY,
                 adapters.useCases()

@@ -84,7 +84,9 @@ class WizardJourneyTest {
         wizard.restart(PageId.NETWORK);
         assertEquals("192.168.1.0/24", draft.get().network().subnet());
         assertTrue(network.plan().isPresent());
-        assertTrue(network.scan().stateProperty().get().lastScan().isEmpty(), "nobody looked at its network");
+        assertTrue(
+                network.scan().stateProperty().get().lastScan().isEmpty(),
+                "the new cluster's network has not been scanned");
     }
 
     @Test
@@ -108,7 +110,7 @@ class WizardJourneyTest {
     }
 
     @Test
-    void nextFocusesFirstProblemInsteadOfAdvancing() {
+    void nextButtonFocusesFirstProblemInsteadOfAdvancing() {
         List<Problem> focused = new ArrayList<>();
         wizard.onFocusRequest(focused::add);
         wizard.next();
@@ -137,9 +139,9 @@ class WizardJourneyTest {
     }
 
     @Test
-    void undoesDragAsOneStepAndKeepsDetectedValues() {
+    void undoesDragAsOneStepAndKeepsAutoDetectedNetworkSettings() {
         ClusterDraft detected = draft.get();
-        assertFalse(network.history().undoableProperty().get(), "what Hearth entered by itself");
+        assertFalse(network.history().undoableProperty().get(), "automatically detected values are not an undo step");
         network.suggestAddresses();
         network.move(AddressOwner.VIP, AddressRange.of("192.168.1.30"));
         network.move(AddressOwner.VIP, AddressRange.of("192.168.1.31"));
@@ -158,7 +160,7 @@ class WizardJourneyTest {
             assertEquals(
                     List.of("node1", "node2", "node3"),
                     nodes.stream().map(node -> node.name()).toList(),
-                    "they may see more than the desktop");
+                    "the nodes scan too, because they may see more devices than the workstation");
             return UiSamples.occupancy();
         };
         network.scan().toggleScan();
@@ -177,8 +179,8 @@ class WizardJourneyTest {
         assertEquals("Raspberry Pi", network.scan().vendorsProperty().get().get("b8:27:eb:99:00:aa"));
         assertTrue(
                 wizard.currentPage().problems().getValue().isEmpty(),
-                "it keeps nobody from going on: the checks of the nodes will say so again");
-        assertEquals(2, wizard.visibleProblems().size(), "and is counted all the same");
+                "the conflict does not block this page, because the preflight checks report it again");
+        assertEquals(2, wizard.visibleProblems().size(), "the conflict is still included in the problem count");
         network.scan()
                 .setOwnDevice(
                         network.scan()
@@ -192,7 +194,9 @@ class WizardJourneyTest {
         assertTrue(network.field("network.vip").problemProperty().get().isEmpty());
         assertTrue(draft.get().accepted().contains("lan/192.168.1.200"));
         network.history().undo();
-        assertFalse(network.scan().addressesInUseProperty().get().getFirst().areAllOwned(), "and may think again");
+        assertFalse(
+                network.scan().addressesInUseProperty().get().getFirst().areAllOwned(),
+                "accepting the conflict can be undone");
         assertEquals(Set.of(), draft.get().accepted());
         network.history().redo();
         assertTrue(network.scan().addressesInUseProperty().get().getFirst().areAllOwned());
@@ -211,7 +215,7 @@ class WizardJourneyTest {
         assertEquals(
                 Set.of("lan/192.168.1.200", "node1/res.mem"),
                 draft.get().accepted(),
-                "what was decided about nodes stays");
+                "undo keeps the preflight decisions about nodes");
         network.history().redo();
         network.move(AddressOwner.VIP, AddressRange.of("192.168.1.199"));
         assertEquals(
@@ -279,7 +283,7 @@ class WizardJourneyTest {
                         .get()
                         .findDevice(Ipv4.of("192.168.1.200"))
                         .isPresent(),
-                "others were not looked for");
+                "devices that were not scanned again are kept");
     }
 
     @Test
@@ -332,7 +336,7 @@ class WizardJourneyTest {
         assertEquals(dryRuns + 1, adapters.prepareCount);
         wizard.goToReached(PageId.NETWORK);
         draft.keychainStateProperty().set(new KeychainState(true, 2, Optional.empty()));
-        assertEquals(dryRuns + 1, adapters.prepareCount, "nobody sees it");
+        assertEquals(dryRuns + 1, adapters.prepareCount, "no dry run starts while the Review page is hidden");
     }
 
     @Test
@@ -358,14 +362,14 @@ class WizardJourneyTest {
         fullWizard.reopen(List.of(PageId.NETWORK, PageId.RECOVERY), PageId.REVIEW);
         assertEquals(PageStatus.ASKED, fullWizard.stateOf(PageId.RECOVERY).get());
         draft.edit(current -> current.withName(""));
-        assertEquals(PageStatus.ERROR, fullWizard.stateOf(PageId.NETWORK).get(), "what is wrong in the plan is wrong");
+        assertEquals(PageStatus.ERROR, fullWizard.stateOf(PageId.NETWORK).get(), "invalid settings are still errors");
         draft.set(UiSamples.draft());
         fullWizard.restart(PageId.RECOVERY);
         fullWizard.navigateTo(PageId.REVIEW);
         assertEquals(
                 PageStatus.ERROR,
                 fullWizard.stateOf(PageId.RECOVERY).get(),
-                "a cluster that is to be built needs them");
+                "a cluster that is not built yet needs its secrets");
     }
 
     @Test
@@ -373,7 +377,7 @@ class WizardJourneyTest {
         assertFalse(wizard.currentPage().problems().getValue().isEmpty());
         assertEquals(List.of(), wizard.visibleProblems());
         network.field("network.vip").textProperty().set("1.2.3");
-        assertFalse(wizard.visibleProblems().isEmpty(), "what was entered and is wrong is a problem at once");
+        assertFalse(wizard.visibleProblems().isEmpty(), "invalid input is shown as a problem immediately");
         network.field("network.vip").textProperty().set("");
         wizard.next();
         assertEquals(wizard.currentPage().problems().getValue(), wizard.visibleProblems());
@@ -395,7 +399,7 @@ class WizardJourneyTest {
     }
 
     @Test
-    void findingsBlockBuildUntilAccepted() {
+    void preflightFindingsBlockBuildUntilAccepted() {
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.preflight = spec -> new Preflight.Report(
                 UiSamples.NOW,
@@ -440,7 +444,7 @@ class WizardJourneyTest {
     }
 
     @Test
-    void reviewListsDryRunChangesAndPassesPlanOn() {
+    void reviewListsDryRunChangesAndPassesPlanToRunPage() {
         toReview();
         assertEquals(
                 ReviewViewModel.Phase.FINISHED, review.stateProperty().get().phase());
@@ -458,7 +462,7 @@ class WizardJourneyTest {
     }
 
     @Test
-    void reviewWarnsAboutLocalOnlyKitWithoutBlocking() {
+    void reviewWarnsAboutKitWithoutBackupLocationButDoesNotBlock() {
         toReview();
         assertEquals(
                 List.of(ProblemCode.KIT_KEPT_NOWHERE),

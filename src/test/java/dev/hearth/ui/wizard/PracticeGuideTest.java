@@ -77,7 +77,7 @@ class PracticeGuideTest {
         guide.setEnabled(vipFault, true);
         assertEquals(Phase.CHOSEN, phase());
         problems.set(List.of(EXISTING_PROBLEM));
-        assertEquals(Phase.CHOSEN, phase(), "what was wrong before is another story");
+        assertEquals(Phase.CHOSEN, phase(), "a problem that existed before is not attributed to the fault");
         problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
         assertEquals(Phase.NAMED, phase());
         assertEquals(Optional.of(VIP_TAKEN_PROBLEM), guide.stateProperty().get().reportedProblem());
@@ -85,7 +85,7 @@ class PracticeGuideTest {
         assertEquals(Phase.MENDED, phase());
         assertEquals(0, guide.activeFaultCount());
         problems.set(List.of(VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.MENDED, phase(), "until it was looked at again");
+        assertEquals(Phase.MENDED, phase(), "the phase is kept until the check runs again");
         problems.set(List.of());
         assertEquals(Phase.BEGIN, phase());
         guide.setEnabled(slowJoinFault, true);
@@ -93,7 +93,7 @@ class PracticeGuideTest {
     }
 
     @Test
-    void dropsTransientProblem() {
+    void stopsShowingProblemThatIsNoLongerReported() {
         Problem unreachable = Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200"));
         guide.setEnabled(vipFault, true);
         problems.set(List.of(EXISTING_PROBLEM, unreachable));
@@ -105,11 +105,11 @@ class PracticeGuideTest {
         problems.set(List.of(EXISTING_PROBLEM));
         vipFault.setEnabled(false, draft.get());
         problems.set(List.of());
-        assertEquals(Phase.MENDED, phase(), "by Hearth itself, in a run that goes well");
+        assertEquals(Phase.MENDED, phase(), "Hearth itself fixed the fault during a successful run");
     }
 
     @Test
-    void reportsOnlyProblemsCausedByFault() {
+    void ignoresMissingInputAndProblemsUnrelatedToInjectedFault() {
         InjectableFault specificFault = new StubFault("git-host-key-changed") {
             @Override
             public boolean mayHaveCaused(Problem problem) {
@@ -118,10 +118,10 @@ class PracticeGuideTest {
         };
         guide.setEnabled(vipFault, true);
         problems.set(List.of(Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "place"))));
-        assertEquals(Phase.CHOSEN, phase(), "what nobody has entered yet went wrong by no mishap");
+        assertEquals(Phase.CHOSEN, phase(), "missing input is not attributed to the fault");
         guide.setEnabled(specificFault, true);
         problems.set(List.of(VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.CHOSEN, phase(), "that is another one");
+        assertEquals(Phase.CHOSEN, phase(), "the problem belongs to a different fault");
         problems.set(List.of(
                 VIP_TAKEN_PROBLEM,
                 Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", "git.example.com"))));
@@ -129,7 +129,7 @@ class PracticeGuideTest {
     }
 
     @Test
-    void enablingFaultPreparesDraftAndOpensItsPage() {
+    void enablingFaultFillsInDraftAndOpensAffectedPage() {
         InjectableFault fault = new StubFault("node-check") {
             @Override
             public Optional<FieldPath> relatedField() {
@@ -148,12 +148,12 @@ class PracticeGuideTest {
         canGoBack.set(false);
         draft.edit(current -> current.withName("runs"));
         guide.setEnabled(fault, false);
-        assertFalse(guide.canEnable(fault), "a plan that is being run is not changed");
+        assertFalse(guide.canEnable(fault), "the plan must not be changed during a run");
         assertTrue(guide.canEnable(vipFault));
     }
 
     @Test
-    void clearsFaultWhenDraftAvoidsIt() {
+    void disablesInjectedFaultThatNoLongerAffectsEditedDraft() {
         InjectableFault fault = new StubFault("vip-taken") {
             @Override
             public boolean affects(ClusterDraft plan) {
@@ -166,7 +166,7 @@ class PracticeGuideTest {
         assertEquals(Phase.CHOSEN, otherGuide.stateProperty().get().phase());
         draft.edit(current -> current.withName("new"));
         assertEquals(Phase.MENDED, otherGuide.stateProperty().get().phase());
-        assertFalse(fault.isEnabled(), "or it could not be chosen again");
+        assertFalse(fault.isEnabled(), "otherwise the fault could not be enabled again");
     }
 
     @Test
@@ -200,7 +200,7 @@ class PracticeGuideTest {
         assertEquals(
                 Optional.of(VIP_TAKEN_PROBLEM),
                 guide.stateProperty().get().reportedProblem(),
-                "and what Hearth said of it");
+                "the problem reported for the remaining fault is shown");
         guide.setEnabled(slowJoinFault, true);
         guide.setEnabled(vipFault, false);
         assertEquals(Optional.of(slowJoinFault), guide.stateProperty().get().fault());
@@ -213,14 +213,14 @@ class PracticeGuideTest {
         wizard.navigateTo(PageId.CLUSTER);
         assertEquals(Phase.STANDS, phase());
         clusterProblems.set(List.of(EXISTING_PROBLEM));
-        assertEquals(Phase.NAMED, phase(), "what nobody chose, too");
+        assertEquals(Phase.NAMED, phase(), "a problem is also shown if no fault was injected");
         clusterProblems.set(List.of());
         assertEquals(Phase.STANDS, phase());
         guide.setEnabled(slowJoinFault, true);
         clusterProblems.set(List.of(VIP_TAKEN_PROBLEM));
         assertEquals(Phase.NAMED, phase());
         guide.clearFaults();
-        assertEquals(Phase.MENDED, phase(), "until the cluster was looked at again");
+        assertEquals(Phase.MENDED, phase(), "the phase is kept until the cluster is refreshed");
         clusterProblems.set(List.of());
         assertEquals(Phase.STANDS, phase());
     }

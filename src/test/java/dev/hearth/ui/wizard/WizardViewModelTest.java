@@ -40,7 +40,7 @@ class WizardViewModelTest {
     }
 
     @Test
-    void notifiesCurrentPageOnRestart() {
+    void callsOnLeaveOfCurrentPageOnRestart() {
         WizardViewModel wizard = new WizardViewModel(
                 new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty()),
                 List.of(new StubPageModel(PageId.WELCOME), new StubPageModel(PageId.RUN)));

@@ -3,7 +3,7 @@ package dev.hearth.provision.k3s.config;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -71,9 +71,9 @@ public final class AdoptedClusterRules {
     }
 
     /**
-     * Returns whether a server has the settings of a cluster that Hearth created. Only Hearth gives etcd the fast
-     * timing. The slow timing is the k3s default, which others also write explicitly, so it counts only together with
-     * the kubeconfig mode that Hearth always sets.
+     * Returns whether a server has the settings of a cluster that Hearth created. Only Hearth sets the etcd timing
+     * {@link EtcdTiming#QUICK}. {@link EtcdTiming#PATIENT} is the k3s default, which other installers also write
+     * explicitly, so it counts only together with the kubeconfig file mode that Hearth always sets.
      */
     public static boolean hasHearthSettings(K3sFlags server) {
         return hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.QUICK.arguments())
@@ -131,9 +131,9 @@ public final class AdoptedClusterRules {
     }
 
     /**
-     * Returns whether Hearth wrote this file for a server that joined an imported cluster. Such a file has TLS SANs but
-     * neither of the two settings that are typical of Hearth's clusters and rare elsewhere. An edited file may lack one
-     * of the two.
+     * Returns whether Hearth wrote this config.yaml for a server that joined an imported cluster. Such a file has TLS
+     * SANs, but neither the etcd timing nor the kubeconfig file mode that Hearth sets in its own clusters and that are
+     * rare elsewhere. Both must be absent, because the user may have removed one of them by editing the file.
      */
     private static boolean joinedAdoptedCluster(K3sFlags written, K3sFlags planned) {
         return written.values().containsKey("tls-san")
@@ -141,7 +141,7 @@ public final class AdoptedClusterRules {
                 && !written.satisfies(NodeConfigs.KUBECONFIG_MODE, planned);
     }
 
-    public static Problem nodeOfflineProblem(NodeSpec node, Message found) {
+    public static Problem nodeOfflineProblem(NodeSpec node, LocalizableMessage found) {
         return Problem.blocking(ProblemCode.ADOPTED_NODE_AWAY, Map.of("node", node.name()))
                 .withArg("found", found);
     }

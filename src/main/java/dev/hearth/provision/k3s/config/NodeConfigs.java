@@ -28,7 +28,7 @@ public final class NodeConfigs {
     public static final String AGENT_TOKEN = "agent-token";
     public static final String TOKEN = "token";
     public static final String FLANNEL_INTERFACE = "flannel-iface";
-    /** Keys that a running k3s does not reveal, or that no longer matter to it. */
+    /** Keys that are not compared with the running k3s, because it does not reveal them or no longer uses them. */
     public static final Set<String> UNCOMPARED_KEYS = Set.of("cluster-init", "server", "token", AGENT_TOKEN);
 
     private NodeConfigs() {}
@@ -149,8 +149,8 @@ public final class NodeConfigs {
     }
 
     /**
-     * Returns the required SANs plus the other servers, for convenience. Adding a server does not cause drift on the
-     * existing ones.
+     * Returns the required SANs plus the other servers, so that clients can use any of their addresses. The extra SANs
+     * are optional, so adding a server does not cause drift on the existing ones.
      */
     private static List<String> allSans(ClusterSpec spec, NodeSpec node) {
         List<String> sans = requiredSans(spec, node);

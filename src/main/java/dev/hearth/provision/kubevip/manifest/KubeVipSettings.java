@@ -18,7 +18,7 @@ public record KubeVipSettings(int leaseSeconds, int renewSeconds, int retrySecon
     public static final KubeVipSettings CONSERVATIVE = new KubeVipSettings(15, 10, 2, 500);
 
     public KubeVipSettings {
-        // client-go's leaderelection rejects anything else. Its jitter factor is 1.2.
+        // client-go's leader election rejects timings that violate these conditions. 1.2 is its jitter factor.
         if (retrySeconds < 1 || renewSeconds * 10 <= retrySeconds * 12 || leaseSeconds <= renewSeconds) {
             throw new IllegalArgumentException("lease " + leaseSeconds + " > renew " + renewSeconds + " > 1.2 * retry "
                     + retrySeconds + " >= 1.2 does not hold");

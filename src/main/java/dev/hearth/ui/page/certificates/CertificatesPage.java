@@ -6,7 +6,7 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
-import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
@@ -25,8 +25,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * The Certificates page: scope and domain settings on the left, instructions and a test for the DNS credentials on the
- * right.
+ * The Certificates page: the installation scope (control plane only or full platform) and domain settings on the left,
+ * instructions and a test for the DNS credentials on the right.
  */
 public final class CertificatesPage implements WizardPage {
     /** Minimum width in pixels at which the form and the instructions are shown side by side. */
@@ -60,12 +60,13 @@ public final class CertificatesPage implements WizardPage {
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        // Disable these parts instead of hiding them, because their values are kept.
+        // Disable these cards for a control-plane-only installation instead of hiding them, because their values are
+        // kept.
         for (Node part : List.of(names, services, right)) {
             part.disableProperty().bind(model.platformEnabledProperty().map(wanted -> !wanted));
         }
         view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
-        EscapeKey.install(view, model.credentialTest()::stop);
+        EscapeKeyHandler.install(view, model.credentialTest()::stop);
     }
 
     @Override
@@ -88,7 +89,7 @@ public final class CertificatesPage implements WizardPage {
         }
     }
 
-    /** Focuses the selected scope. */
+    /** Focuses the selected installation scope. */
     @Override
     public void focusFirst() {
         scope.lookupAll(".toggle-button").stream()

@@ -37,8 +37,8 @@ final class DnsCredentialInput {
     }
 
     /**
-     * Puts this provider's secret into the store, or clears the store. A secret loaded from the keychain also belongs
-     * to the previous provider.
+     * Puts this provider's secret into the secret store, or removes the stored secret if none was entered for this
+     * provider. That includes a secret loaded from the keychain, which belongs to the previous provider.
      */
     void selectProvider(DnsProviderOption provider) {
         Secret secret = entered.get(provider);

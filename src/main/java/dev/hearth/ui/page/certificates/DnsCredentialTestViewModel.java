@@ -46,7 +46,7 @@ public final class DnsCredentialTestViewModel {
     /** Returns the test request for the current input, or empty if input is missing or no credential is needed. */
     public Optional<Request> currentRequest() {
         ClusterDraft.Platform platform = context.draft().get().platform();
-        // Ignore invalid input on other pages.
+        // Validate only the certificate settings, so that invalid input on other pages does not prevent the test.
         ClusterDraft certificatesOnly = context.draft()
                 .get()
                 .withPlatform(ClusterDraft.Platform.empty().withCertificates(platform.certificates()));
@@ -151,8 +151,8 @@ public final class DnsCredentialTestViewModel {
     }
 
     /**
-     * Returns the failure of the last test while the input is unchanged. It blocks navigation unless a retry alone
-     * could resolve it.
+     * Returns the failure of the last test while the input is unchanged. The failure blocks navigation unless simply
+     * retrying could resolve it.
      */
     List<Problem> problems() {
         return isResultCurrent()
@@ -178,7 +178,7 @@ public final class DnsCredentialTestViewModel {
     public enum Phase {
         NOT_RUN,
         RUNNING,
-        /** Every name server returned the record. */
+        /** Every authoritative DNS server returned the test's TXT record. */
         PROPAGATED,
         FAILED
     }

@@ -3,7 +3,7 @@ package dev.hearth.ui.page.certificates;
 
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.domain.platform.DnsProvider;
-import dev.hearth.domain.platform.TokenProviders;
+import dev.hearth.domain.platform.TokenDnsProviders;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -30,7 +30,7 @@ final class DnsProviderOption {
     /** All options in display order. There are no other instances, so options can be compared by identity. */
     static final List<DnsProviderOption> ALL = Stream.of(
                     Stream.of(PRIVATE_CA, ROUTE53),
-                    TokenProviders.ALL.stream().map(DnsProviderOption::forTokenProvider),
+                    TokenDnsProviders.ALL.stream().map(DnsProviderOption::forTokenProvider),
                     Stream.of(RFC2136))
             .flatMap(Function.identity())
             .toList();
@@ -76,8 +76,8 @@ final class DnsProviderOption {
 
     /**
      * Returns an IAM policy that allows exactly the calls made by Hearth and cert-manager's solver
-     * (cert-manager.io/docs/configuration/acme/dns01/route53), for TXT records only. With a zone ID, no lookup by name
-     * is needed.
+     * (cert-manager.io/docs/configuration/acme/dns01/route53), for TXT records only. If the hosted zone ID is known,
+     * the permission to look up zones by name is omitted.
      */
     private static String route53Policy(String zone) {
         boolean zoneKnown = ZONE_ID.matcher(zone).matches();

@@ -11,7 +11,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import javafx.beans.value.ObservableValue;
 
-/** Edits the list of services that run outside Kubernetes. */
+/**
+ * Edits the list of external services: services on the LAN, such as a NAS, that run outside Kubernetes and for which
+ * Traefik acts as a reverse proxy.
+ */
 public final class ExternalServicesViewModel {
     private final DraftModel model;
     private final List<Row> rows = new ArrayList<>();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -9,11 +9,12 @@ import dev.hearth.engine.state.RunEvent;
 import java.util.List;
 
 /**
- * Determines whether a cluster once had fewer than three nodes. Users who started with three were asked about replicas
- * during the build.
+ * Determines whether a cluster once had fewer than three nodes. This decides whether to suggest more Argo CD replicas:
+ * users who started with three nodes were already asked during the build.
  */
 final class ClusterGrowthHistory {
-    private static final List<StepId> BUILD_STEPS = List.of(StepId.of(StepNames.VIP), StepId.of(StepNames.VERIFY));
+    private static final List<StepId> BUILD_STEPS =
+            List.of(StepId.of(WellKnownStepIds.VIP), StepId.of(WellKnownStepIds.VERIFY));
 
     private ClusterGrowthHistory() {}
 
@@ -27,7 +28,7 @@ final class ClusterGrowthHistory {
                 .anyMatch(entry -> entry.event() instanceof RunEvent.RunStarted run
                         && run.steps().containsAll(BUILD_STEPS)
                         && run.steps().stream()
-                                        .filter(step -> step.value().endsWith("/" + StepNames.CONNECT))
+                                        .filter(step -> step.value().endsWith("/" + WellKnownStepIds.CONNECT))
                                         .count()
                                 < ReplicaIncrease.MIN_NODES);
     }

@@ -34,8 +34,8 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * Summarizes the cluster's health, shows the age of that information, and lists the input that Hearth needs to check
- * more.
+ * Summarizes the cluster's health, shows the age of that information, and lists the missing input, such as passwords,
+ * that prevents a complete check.
  */
 final class ClusterHeader extends CachingVBox {
     private final ClusterViewModel model;
@@ -101,9 +101,9 @@ final class ClusterHeader extends CachingVBox {
     private void update() {
         Optional<ClusterHealth> value = model.healthProperty().getValue();
         Optional<ClusterSpec> spec = model.specProperty().getValue();
-        Optional<ClusterStatus> status = model.statusProperty().getValue();
+        Optional<ClusterStepStates> status = model.statusProperty().getValue();
         String name = spec.map(ClusterSpec::name).orElse("");
-        boolean inSync = status.filter(ClusterStatus::isInSync).isPresent();
+        boolean inSync = status.filter(ClusterStepStates::isInSync).isPresent();
         boolean partiallyChecked = !model.secretPromptsProperty().getValue().isEmpty();
         String title = texts.get(
                 "cluster.headline",
@@ -116,8 +116,8 @@ final class ClusterHeader extends CachingVBox {
                                 : inSync && partiallyChecked && value.get().level(true) == ClusterHealth.Level.HEALTHY
                                         ? texts.get("cluster.state.partly")
                                         : HealthText.level(value.get(), inSync, texts)));
-        // Every probed step triggers an update, and a new icon is restyled each time, so skip unchanged titles. Each
-        // health level has a distinct title.
+        // Skip the update if the title is unchanged, because every probed step triggers one and each new icon must be
+        // restyled. Each health level has a distinct title, so the icon is unchanged too.
         if (!title.equals(headline.getText())) {
             headline.setText(title);
             headline.setGraphic(
@@ -129,7 +129,7 @@ final class ClusterHeader extends CachingVBox {
         spec.ifPresent(clusterSpec ->
                 value.ifPresent(health -> lines.addAll(HealthText.describe(health, clusterSpec, texts))));
         status.flatMap(UpgradeOffer::of).ifPresent(upgrade -> lines.add(texts.get("cluster.newer")));
-        status.flatMap(ClusterStatus::findOutdatedUserFiles)
+        status.flatMap(ClusterStepStates::findOutdatedUserFiles)
                 .ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
         health.setText(String.join(" ", lines));
         setShown(health, !lines.isEmpty());
@@ -145,13 +145,13 @@ final class ClusterHeader extends CachingVBox {
         updateAge();
     }
 
-    private void showSecretPrompts(List<SecretPrompt> prompts) {
+    private void showSecretPrompts(List<MissingSecretsPrompt> prompts) {
         secretPrompts.getChildren().setAll(prompts.stream().map(this::row).toList());
         setShown(secretPrompts, !prompts.isEmpty());
         update();
     }
 
-    private Node row(SecretPrompt prompt) {
+    private Node row(MissingSecretsPrompt prompt) {
         Label text = Labels.wrapping(
                 texts.get("cluster.asked." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes()))),
                 "h-small");

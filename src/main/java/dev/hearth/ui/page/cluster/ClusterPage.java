@@ -3,7 +3,7 @@ package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.component.ComponentId;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.StepState;
@@ -17,7 +17,7 @@ import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.UncachedScrollPane;
-import dev.hearth.ui.fx.Ticker;
+import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
 import dev.hearth.ui.graph.LaneLayout;
@@ -51,8 +51,8 @@ import javafx.stage.Stage;
  */
 public final class ClusterPage implements WizardPage {
     /**
-     * Height in pixels that three nodes need below the graph, followed by the graph's minimum and maximum share of the
-     * page height.
+     * The height in pixels that a table of three nodes needs below the graph. The next constants are the graph's
+     * minimum and maximum share of the page height.
      */
     private static final double MEMBERS_HEIGHT = 190;
 
@@ -72,7 +72,7 @@ public final class ClusterPage implements WizardPage {
     private final ComponentBoard board;
     private Optional<StepList> list = Optional.empty();
     private Optional<GraphView> graph = Optional.empty();
-    private Optional<ClusterStatus> shownStatus = Optional.empty();
+    private Optional<ClusterStepStates> shownStatus = Optional.empty();
 
     /**
      * Creates the page.
@@ -118,7 +118,7 @@ public final class ClusterPage implements WizardPage {
         model.selectedProperty().subscribe(ordinal -> showSelectedStep());
         board.viewProperty().subscribe(this::arrangePane);
         model.components().selectedIdProperty().subscribe(id -> arrangePane());
-        Ticker.whileShown(root, Duration.ofSeconds(1), header::updateAge);
+        PeriodicFxTask.whileShown(root, Duration.ofSeconds(1), header::updateAge);
         maintenance
                 .confirmationProperty()
                 .subscribe(confirmation -> confirmation
@@ -157,7 +157,7 @@ public final class ClusterPage implements WizardPage {
         list.ifPresent(steps -> steps.show(ordinal));
     }
 
-    private void show(Optional<ClusterStatus> status) {
+    private void show(Optional<ClusterStepStates> status) {
         if (status.isEmpty()) {
             graph = Optional.empty();
             list = Optional.empty();
@@ -186,7 +186,7 @@ public final class ClusterPage implements WizardPage {
                 graphView.setOnSelected(model::select);
                 graphView.setEvidence(step -> shownStatus
                         .map(value -> value.step(step).evidence().message())
-                        .orElse(Message.EMPTY));
+                        .orElse(LocalizableMessage.EMPTY));
                 graphContainer.getChildren().setAll(graphView);
                 graph = Optional.of(graphView);
             }
@@ -195,7 +195,7 @@ public final class ClusterPage implements WizardPage {
         status.ifPresent(current -> graph.ifPresent(graphView -> updateSteps(graphView, current)));
     }
 
-    private void updateSteps(GraphView graphView, ClusterStatus status) {
+    private void updateSteps(GraphView graphView, ClusterStepStates status) {
         for (int ordinal = 0; ordinal < status.size(); ordinal++) {
             StepState state = status.step(ordinal);
             if (list.isPresent()) {

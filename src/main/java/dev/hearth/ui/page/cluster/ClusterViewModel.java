@@ -22,8 +22,8 @@ import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.graph.PlanLabels;
 import dev.hearth.ui.members.ClusterMember;
-import dev.hearth.ui.members.MemberWatch;
-import dev.hearth.ui.members.MemberWatch.State;
+import dev.hearth.ui.members.ClusterNodeWatch;
+import dev.hearth.ui.members.ClusterNodeWatch.State;
 import dev.hearth.ui.steps.StepDetail;
 import dev.hearth.ui.steps.StepDetailFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -51,20 +51,20 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViewModel.class);
 
     private final PageContext context;
-    private final ClusterMonitoring monitoring;
+    private final ClusterMonitoringDependencies monitoring;
     private final PlanLabels labels;
     private final DryRunTask dryRunTask;
     private Optional<ClusterHealth> lastHealth = Optional.empty();
-    private final MemberWatch live;
+    private final ClusterNodeWatch live;
     private final RefreshTimer refreshTimer;
     private final ObjectProperty<Boolean> refreshing = new SimpleObjectProperty<>(false);
-    private final ObjectProperty<Optional<ClusterStatus>> status = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<ClusterStepStates>> status = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<ClusterHealth>> health = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Instant>> refreshedAt = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<DryRunResult> dryRun = new SimpleObjectProperty<>(DryRunResult.empty());
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<Optional<StepDetail>> detail = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<List<SecretPrompt>> secretPrompts = new SimpleObjectProperty<>(List.of());
+    private final ObjectProperty<List<MissingSecretsPrompt>> secretPrompts = new SimpleObjectProperty<>(List.of());
     private final SimpleIntegerProperty selected = new SimpleIntegerProperty(-1);
     private final ComponentGraphViewModel components = new ComponentGraphViewModel();
     /** Empty until there is a plan with components. */
@@ -89,21 +89,26 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
      * @param random random values from 0 to 1, for the jitter between refreshes
      */
     public ClusterViewModel(
-            PageContext context, DelayScheduler delay, DoubleSupplier random, ClusterMonitoring monitoring) {
+            PageContext context,
+            DelayScheduler delay,
+            DoubleSupplier random,
+            ClusterMonitoringDependencies monitoring) {
         this.monitoring = monitoring;
         this.context = context;
         this.labels = PlanLabels.forDryRun(context.texts());
         this.dryRunTask = new DryRunTask(monitoring.runPlan(), context.background(), context.ui());
-        this.live = new MemberWatch(monitoring.watchNodes(), context.background(), context.ui(), monitoring.clock());
+        this.live =
+                new ClusterNodeWatch(monitoring.watchNodes(), context.background(), context.ui(), monitoring.clock());
         this.refreshTimer = new RefreshTimer(delay, random, context.ui(), this::refresh);
         live.stateProperty().addListener((observable, oldValue, newValue) -> onMembersChanged(oldValue, newValue));
         context.draft().keychainStateProperty().addListener((observable, oldValue, newValue) -> {
             if (newValue.loadCount() != oldValue.loadCount()) {
-                // A refresh in progress does not have these passwords, so restart it.
+                // Passwords have been loaded from the keychain. A refresh in progress does not have them, so restart
+                // it.
                 restartRefresh();
             }
         });
-        // The plan was changed externally.
+        // The draft is reopened when another process has changed the plan, so restart the monitoring.
         context.draft().onOpened(() -> {
             if (entered && !hidden) {
                 stopMonitoring();
@@ -140,11 +145,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         leaveHandler.run();
     }
 
-    /**
-     * Sets the leave handler.
-     *
-     * @param handler called when the page is left
-     */
+    /** Sets the handler that is called when the user leaves the page. */
     void onLeft(Runnable handler) {
         leaveHandler = handler;
     }
@@ -199,8 +200,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Refreshes immediately unless a refresh is in progress. While a dialog is open, the refresh is postponed, because
-     * it would mark the dialog's connections as unattended.
+     * Refreshes immediately unless a refresh is in progress. While a dialog is open, the refresh is postponed: it would
+     * switch SSH connections to non-interactive mode, in which the dialog could not retry a rejected password.
      */
     void refresh() {
         if (dialogOpen) {
@@ -212,8 +213,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Sets whether a dialog covers the page. Connections then count as attended, because the user is waiting for the
-     * result of their input.
+     * Sets whether a dialog covers the page. SSH connections are then interactive (a rejected password may be retried),
+     * because the user is waiting for the result of their input.
      */
     void setDialogOpen(boolean open) {
         dialogOpen = open;
@@ -235,7 +236,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (spec.isPresent() && entered && !hidden && !dryRunTask.isRunning()) {
             refreshTimer.stop();
             Optional<PreparedPlan> plan =
-                    status.get().map(ClusterStatus::prepared).filter(existing -> !outdated);
+                    status.get().map(ClusterStepStates::prepared).filter(existing -> !outdated);
             dryRunTask.start(
                     () -> {
                         monitoring.hosts().setInteractive(attended);
@@ -266,8 +267,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         pendingDryRun = DryRunResult.empty();
         setStatus(Optional.of(status.get()
                 .filter(current -> !outdated)
-                .map(ClusterStatus::restart)
-                .orElseGet(() -> ClusterStatus.of(prepared))
+                .map(ClusterStepStates::restart)
+                .orElseGet(() -> ClusterStepStates.of(prepared))
                 .withLive(live.stateProperty().getValue())));
         outdated = false;
         recompute();
@@ -313,8 +314,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Overlays the last health check with the current node states from the API server, so that it is never older than
-     * they are.
+     * Updates the result of the last health check with the current node states from the API server, so that the
+     * displayed health is never older than the node list.
      */
     private void mergeLiveHealth() {
         health.set(lastHealth.map(found ->
@@ -345,9 +346,9 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         }));
     }
 
-    /** Saves the result for the cluster list, which does not contact any machine. */
+    /** Saves the health result for the cluster list on the Welcome page, which does not contact any machine itself. */
     private void saveHealthCheck(String name) {
-        boolean inSync = status.get().filter(ClusterStatus::isInSync).isPresent();
+        boolean inSync = status.get().filter(ClusterStepStates::isInSync).isPresent();
         // Drift is unknown until a dry run has finished.
         health.get()
                 .filter(found -> refreshedAt.get().isPresent())
@@ -387,8 +388,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                 .orElse(true);
     }
 
-    private void setStatus(Optional<ClusterStatus> updated) {
-        Optional<PreparedPlan> prepared = updated.map(ClusterStatus::prepared)
+    private void setStatus(Optional<ClusterStepStates> updated) {
+        Optional<PreparedPlan> prepared = updated.map(ClusterStepStates::prepared)
                 .filter(plan -> !plan.components().isEmpty());
         if (!prepared.equals(componentSteps.map(ComponentSteps::prepared))) {
             componentSteps = prepared.map(ComponentSteps::new);
@@ -398,7 +399,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         status.set(updated);
     }
 
-    private List<ComponentCard> componentCards(ClusterStatus current) {
+    private List<ComponentCard> componentCards(ClusterStepStates current) {
         List<ComponentHealth> observed =
                 health.get().map(ClusterHealth::components).orElse(List.of());
         List<ClusterMember> members = current.live()
@@ -411,7 +412,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /** Returns the step to show while the user has not selected one, or -1. */
-    private int suggestStep(ClusterStatus current) {
+    private int suggestStep(ClusterStepStates current) {
         return componentSteps
                 .map(steps ->
                         steps.mostRelevantStep(components.selectedIdProperty().getValue(), current::step))
@@ -430,11 +431,11 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (!userSelected) {
             selected.set(status.get().map(this::suggestStep).orElse(-1));
         }
-        secretPrompts.set(status.get().map(SecretPrompt::of).orElse(List.of()));
+        secretPrompts.set(status.get().map(MissingSecretsPrompt::of).orElse(List.of()));
         detail.set(status.get().filter(current -> selected.get() >= 0).map(this::selectedStepDetail));
     }
 
-    private StepDetail selectedStepDetail(ClusterStatus current) {
+    private StepDetail selectedStepDetail(ClusterStepStates current) {
         int ordinal = selected.get();
         StepState state = current.step(ordinal);
         StepDetail base = new StepDetailFactory(current.prepared().plan(), labels, Optional.empty())
@@ -471,7 +472,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         return context.draft().validationProperty().map(checked -> Optional.ofNullable(checked.spec()));
     }
 
-    ObservableValue<Optional<ClusterStatus>> statusProperty() {
+    ObservableValue<Optional<ClusterStepStates>> statusProperty() {
         return status;
     }
 
@@ -491,7 +492,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /** The missing secrets that limit what can be checked. */
-    ObservableValue<List<SecretPrompt>> secretPromptsProperty() {
+    ObservableValue<List<MissingSecretsPrompt>> secretPromptsProperty() {
         return secretPrompts;
     }
 

@@ -144,8 +144,8 @@ final class MaintenanceDialog {
     }
 
     /**
-     * Returns the operation's key in the text bundle. There are variants for a cluster reset from a server's current
-     * data, which restores no snapshot, and for an upgrade in which k3s is already up to date.
+     * Returns the operation's key in the text bundle. There are variants for a cluster reset that keeps a server's
+     * existing etcd data instead of restoring a snapshot, and for an upgrade in which k3s is already up to date.
      */
     private String textKey(OperationType operation) {
         boolean clusterReset = operation == OperationType.RESTORE
@@ -331,7 +331,7 @@ final class MaintenanceDialog {
         return box;
     }
 
-    /** Warns that an offline node comes back with everything that is on its disk. */
+    /** Warns that an offline node keeps everything that is on its disk, and has it again if it comes back online. */
     private Node offlineNodeWarning() {
         VBox box = new CachingVBox();
         box.setId("aftercare-returns");

@@ -3,7 +3,7 @@ package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
@@ -19,7 +19,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import dev.hearth.ui.dryrun.DryRunTask.PlanSupplier;
 import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.wizard.AsyncValue;
@@ -66,8 +66,8 @@ public final class MaintenanceViewModel {
     private Consumer<PreparedPlan> startHandler = prepared -> {};
 
     /**
-     * An open confirmation and its cluster. The answer applies to that cluster even if another one is opened in the
-     * meantime.
+     * An open confirmation dialog and the cluster that it is for. The answer applies to that cluster even if another
+     * one is opened in the meantime.
      */
     record Confirmation(OperationType operation, ClusterDraft draft, ClusterSpec spec) {}
 
@@ -164,7 +164,7 @@ public final class MaintenanceViewModel {
             OperationType operation, String name, String typedName, boolean acceptsReducedTolerance) {
         openConfirmation(operation);
         selection.set(name);
-        // The volume list is not displayed on this path, and the removal checks for volumes itself.
+        // Skip the volume query: this method displays no volume list, and the removal checks for volumes itself.
         volumes.reset();
         confirmationText.set(typedName);
         reducedToleranceAccepted.set(acceptsReducedTolerance);
@@ -174,7 +174,8 @@ public final class MaintenanceViewModel {
     private PlanSupplier planFactoryFor(Confirmation request) {
         ClusterSpec spec = request.spec();
         String name = selection.get();
-        AcceptedRisks acceptedRisks = new AcceptedRisks(reducedToleranceAccepted.get(), volumeLossAccepted.get());
+        AcceptedRemovalRisks acceptedRisks =
+                new AcceptedRemovalRisks(reducedToleranceAccepted.get(), volumeLossAccepted.get());
         return switch (request.operation()) {
             case REMOVAL ->
                 () -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty());
@@ -192,8 +193,9 @@ public final class MaintenanceViewModel {
     }
 
     /**
-     * Stores the entered passphrase under a separate reference. It may be wrong or valid only for an old copy, so it
-     * must not replace the passphrase that encrypts the next recovery kit.
+     * Returns the plan factory for a recovery kit check. The entered passphrase is stored as a separate secret. It may
+     * be wrong or valid only for an old copy of the kit, so it must not replace the passphrase that encrypts the next
+     * recovery kit.
      */
     private PlanSupplier recoveryKitCheckFactory(ClusterSpec spec, Path file, String enteredPassphrase) {
         if (enteredPassphrase.isEmpty()) {
@@ -203,7 +205,10 @@ public final class MaintenanceViewModel {
         return () -> useCases.checkRecoveryKit().plan(spec, file, SecretRef.checkPassphrase());
     }
 
-    /** Loads the selected node's volumes and resets the acceptance, which applies to one node only. */
+    /**
+     * Loads the selected node's local volumes, and clears the user's acceptance of volume loss, which applies to one
+     * node only.
+     */
     private void loadVolumes() {
         volumeLossAccepted.set(false);
         volumes.reset();
@@ -232,14 +237,16 @@ public final class MaintenanceViewModel {
         startHandler.accept(prepared);
     }
 
-    /** Reloads the stored plan after a run. A node removal changes it, even if the run fails afterwards. */
+    /**
+     * Reloads the stored plan after a run. A node removal changes the stored plan, even if the run fails afterwards.
+     */
     public void onRunEnded() {
         cluster.invalidatePlan();
         context.background().execute(() -> {
             try {
                 var _ = context.draft().syncWithStore();
             } catch (ProblemException e) {
-                LOG.info("the draft does not follow what is stored: {}", e.getMessage());
+                LOG.info("Cannot reload the stored draft: {}", e.getMessage());
             }
         });
     }
@@ -258,18 +265,19 @@ public final class MaintenanceViewModel {
     private List<Problem> findBlockers(Confirmation request) {
         ClusterSpec spec = request.spec();
         List<Problem> found = new ArrayList<>();
-        // A missing secret prevents access to the nodes, and the page shows where to enter it. A wrong secret does not
-        // block, because the correct one may be lost for good.
+        // A missing secret blocks the operation, because it prevents access to the nodes; the page shows where to enter
+        // it. A wrong secret does not block, because the correct one may be permanently lost.
         cluster.statusProperty()
                 .getValue()
                 .ifPresent(status -> status.secretProblems().forEach((step, problem) -> {
-                    if (step.node() != null && found.isEmpty() && MissingInput.isMissingSecret(problem)) {
+                    if (step.node() != null && found.isEmpty() && MissingInputProblems.isMissingSecret(problem)) {
                         found.add(problem);
                     }
                 }));
         switch (request.operation()) {
             case DRILL -> useCases.testFailover().findBlocker(spec).ifPresent(found::add);
-            // The new key is written to the recovery kit, and a run would reach that step only at its end.
+            // Check for the recovery kit's passphrase now: the new sealing key is written to the kit, and a run would
+            // reach that step only at its end.
             case SEALING_KEY ->
                 useCases.rotateSealingKey()
                         .findBlocker(spec)
@@ -340,8 +348,8 @@ public final class MaintenanceViewModel {
     }
 
     /**
-     * Returns whether no volumes are known to be lost. If the cluster could not be queried, the removal checks again
-     * and is refused if it finds any.
+     * Returns whether the removal loses no volumes, as far as is known. If the cluster could not be queried, the
+     * removal checks again and is refused if it finds any.
      */
     private boolean losesNoVolumes() {
         AsyncValue.State<List<LocalVolume>> found = volumes.stateProperty().getValue();

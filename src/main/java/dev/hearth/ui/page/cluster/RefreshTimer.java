@@ -12,7 +12,7 @@ import java.util.function.DoubleSupplier;
  */
 final class RefreshTimer {
     static final Duration INTERVAL = Duration.ofSeconds(30);
-    /** Maximum deviation, as a fraction of {@link #INTERVAL}. */
+    /** The maximum jitter, as a fraction of {@link #INTERVAL}. */
     static final double JITTER = 0.2;
 
     private final DelayScheduler delay;

@@ -2,7 +2,7 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.IncreaseReplicas;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
@@ -17,16 +17,16 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Suggests commits that raise replica counts once a cluster has three nodes. They are loaded once, after the first
- * refresh, and the user pushes or declines each. An unreachable repository is reported by the steps that need it, not
- * here. Used only on the FX thread.
+ * Suggests Git commits that raise replica counts once a cluster has three nodes. The suggestions are loaded once, after
+ * the first refresh, and the user pushes or declines each. An unreachable repository is reported by the steps that need
+ * it, not here. Used only on the FX thread.
  */
 public final class ReplicaSuggestionsViewModel {
     private static final State EMPTY = new State(List.of(), false, Optional.empty(), Optional.empty());
 
     private final PageContext context;
     private final IncreaseReplicas increaseReplicas;
-    private final RunPlan runPlan;
+    private final RunPreparedPlan runPlan;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(EMPTY);
     private Optional<ClusterSpec> currentSpec = Optional.empty();
     private Runnable planChangedHandler = () -> {};
@@ -46,7 +46,7 @@ public final class ReplicaSuggestionsViewModel {
     }
 
     public ReplicaSuggestionsViewModel(
-            PageContext context, ClusterViewModel cluster, IncreaseReplicas increaseReplicas, RunPlan runPlan) {
+            PageContext context, ClusterViewModel cluster, IncreaseReplicas increaseReplicas, RunPreparedPlan runPlan) {
         this.increaseReplicas = increaseReplicas;
         this.runPlan = runPlan;
         this.context = context;
@@ -83,8 +83,8 @@ public final class ReplicaSuggestionsViewModel {
     }
 
     /**
-     * Pushes the suggestion. If the plan controls the setting, edits the plan instead, so that the user can review the
-     * changes before they are applied.
+     * Pushes the suggested commit. Argo CD's own replicas are a setting of the plan, so that suggestion edits the plan
+     * instead, and the user can review the changes before they are applied.
      */
     void push(ReplicaIncrease suggestion) {
         if (suggestion.target() == ReplicaIncrease.Target.ARGOCD) {

@@ -24,7 +24,7 @@ record UpgradeOffer(List<ClusterMember> members, K3sVersion target, SortedMap<St
      * Returns the upgrade. Empty if all nodes are up to date, if a node runs a version without an upgrade path, or if
      * nodes were not created by Hearth.
      */
-    static Optional<UpgradeOffer> of(ClusterStatus status) {
+    static Optional<UpgradeOffer> of(ClusterStepStates status) {
         List<ClusterMember> knownMembers = status.live().stream()
                 .flatMap(live -> live.members().stream())
                 .filter(ClusterMember::isReported)

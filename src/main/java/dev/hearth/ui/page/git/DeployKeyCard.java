@@ -21,10 +21,11 @@ final class DeployKeyCard extends CachingVBox {
                 "deploy-key-open",
                 Icon.LINK,
                 texts.get("git.key.open"),
-                () -> DeployKeyPages.findUrl(model.git().location()).ifPresent(desktop::browse));
+                () -> DeployKeySettingsUrls.findUrl(model.git().location()).ifPresent(desktop::browse));
         open.visibleProperty()
                 .bind(model.gitProperty()
-                        .map(git -> DeployKeyPages.findUrl(git.location()).isPresent()));
+                        .map(git ->
+                                DeployKeySettingsUrls.findUrl(git.location()).isPresent()));
         open.managedProperty().bind(open.visibleProperty());
         CopyableTextArea key = new CopyableTextArea("deploy-key", texts.get("git.key.public"), texts);
         key.enableWrapping();

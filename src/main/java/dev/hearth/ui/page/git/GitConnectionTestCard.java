@@ -150,7 +150,10 @@ final class GitConnectionTestCard extends CachingVBox {
         }
     }
 
-    /** Creates the choices. A folder's branch cannot be selected, so only another folder is offered. */
+    /**
+     * Creates the buttons offered for a repository with unrelated content. No branch can be selected for a local
+     * folder, so there the only choice is another folder.
+     */
     private HBox choiceButtons() {
         Button otherRepository = Buttons.withHelp(
                 Buttons.of("git-choice-other", Icon.WOULD_CHANGE, texts.get("git.choice.other"), () -> {

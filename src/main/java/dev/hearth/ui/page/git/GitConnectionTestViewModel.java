@@ -19,7 +19,7 @@ import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SshHostKey;
-import dev.hearth.ui.hostkey.HostKeyCheck;
+import dev.hearth.ui.hostkey.HostKeyConfirmation;
 import dev.hearth.ui.wizard.BackgroundTask;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.Collections;
@@ -40,7 +40,7 @@ public final class GitConnectionTestViewModel {
     private final RemoteHosts remoteHosts;
     private final GitRemoteFactory gitRemotes;
     private final ClusterStore clusterStore;
-    private final HostKeyCheck hostKeyCheck;
+    private final HostKeyConfirmation hostKeyCheck;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.notRun());
     private final ReadOnlyStringWrapper publicKey = new ReadOnlyStringWrapper("");
     private Optional<BackgroundTask> running = Optional.empty();
@@ -57,7 +57,7 @@ public final class GitConnectionTestViewModel {
         this.gitRemotes = gitRemotes;
         this.clusterStore = clusterStore;
         this.context = context;
-        this.hostKeyCheck = new HostKeyCheck(remoteHosts, "git-host-key");
+        this.hostKeyCheck = new HostKeyConfirmation(remoteHosts, "git-host-key");
         state.addListener((observable, oldValue, newValue) -> publishProblems());
         context.draft().draftProperty().addListener((observable, oldValue, newValue) -> publishProblems());
     }
@@ -71,7 +71,7 @@ public final class GitConnectionTestViewModel {
         return publicKey.getReadOnlyProperty();
     }
 
-    HostKeyCheck hostKeyCheck() {
+    HostKeyConfirmation hostKeyCheck() {
         return hostKeyCheck;
     }
 
@@ -114,7 +114,7 @@ public final class GitConnectionTestViewModel {
         begin(Phase.TESTING, this::verifyHostKeyAndTest);
     }
 
-    /** Loads only the public key that would be used. */
+    /** Loads the public deploy key that the test would use, without running the test. */
     void showKey() {
         begin(Phase.READING_KEY, (request, work) -> work.run(() -> readKey(request, work)));
     }
@@ -224,7 +224,7 @@ public final class GitConnectionTestViewModel {
                 request.target(), clusterStore.folder(context.draft().get().name()));
     }
 
-    /** Returns the target's branch. A folder has no remote branch to select. */
+    /** Returns the target's branch. A local folder has no remote branch to select. */
     static String branch(GitTarget target) {
         return switch (target) {
             case GitTarget.Ssh ssh -> ssh.branch();
@@ -274,7 +274,10 @@ public final class GitConnectionTestViewModel {
                 .toList();
     }
 
-    /** Reports existing content before the run reaches it, because only the user can decide how to proceed. */
+    /**
+     * Returns the problem for a branch with content that Hearth did not write for this cluster. It is reported before
+     * the run, because only the user can decide how to proceed.
+     */
     private Problem foreignContentProblem(RepositoryContents contents) {
         RepositoryKind kind = RepositoryKind.of(context.draft().get().platform().git());
         String names = RepositoryContents.abbreviate(

@@ -7,7 +7,7 @@ import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PageScrollPanes;
@@ -72,7 +72,7 @@ public final class GitPage implements WizardPage {
         HBox.setHgrow(right, Priority.ALWAYS);
         view = new DialogOverlay(PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH)));
         HostKeyDialog.install(view, model.connectionTest().hostKeyCheck().promptProperty(), texts);
-        EscapeKey.install(view, model.connectionTest()::stop);
+        EscapeKeyHandler.install(view, model.connectionTest()::stop);
     }
 
     @Override

@@ -32,14 +32,18 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Edits the repository that Argo CD syncs from. Input for one repository kind is kept while another kind is selected.
+ * Edits the repository that Argo CD syncs from. Input for one repository kind (SSH, HTTPS or local folder) is kept
+ * while another kind is selected.
  */
 public final class GitViewModel implements PageModel {
     static final String TOKEN = "git.token";
     static final String PASSPHRASE = "git.passphrase";
     static final String HIGH_AVAILABILITY = "argo-cd.high-availability";
     private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("(https?://)([^/\\s:@]*)(?::([^/\\s]*))?@(.*)");
-    /** No Git host issues shorter tokens, and user names are rarely longer. */
+    /**
+     * The length from which a user name in a URL may be a token. No Git host issues shorter tokens, and user names are
+     * rarely longer.
+     */
     private static final int MIN_TOKEN_LENGTH = 20;
 
     private final PageContext context;
@@ -215,7 +219,8 @@ public final class GitViewModel implements PageModel {
 
     /**
      * Tests a remote repository that has not been tested with the current input, then advances automatically unless the
-     * input changed in the meantime. A test result stops the user only once.
+     * input changed in the meantime. The same input is not tested again, so a non-blocking failure stops the user only
+     * once.
      */
     @Override
     public boolean onPrimaryAction() {
@@ -296,8 +301,8 @@ public final class GitViewModel implements PageModel {
     }
 
     /**
-     * Whether the option is shown: with three or more nodes, or if it was enabled before a node was removed, so that it
-     * can be turned off.
+     * Whether the option for Argo CD high availability is shown: with three or more nodes, or if it was enabled before
+     * a node was removed, so that it can be turned off.
      */
     ObservableValue<Boolean> offersHighAvailability() {
         return model.draftProperty()

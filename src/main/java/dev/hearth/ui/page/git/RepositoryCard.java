@@ -83,8 +83,8 @@ final class RepositoryCard extends CachingVBox {
 
     private TextRow createUrlRow() {
         TextRow row = new TextRow(model.field("git.place"), "git.place", texts, "h-mono").compact();
-        // Typed credentials are extracted when the field loses focus, and pasted ones here. This is deferred because a
-        // text field ignores new text while it processes a paste.
+        // Extract credentials from a pasted URL immediately; typed ones are extracted when the field loses focus. The
+        // extraction is deferred, because a text field ignores new text while it processes a paste.
         row.input().textProperty().addListener((observable, oldValue, newValue) -> {
             if (newValue.length() > oldValue.length() + 1 && GitViewModel.containsCredentials(newValue)) {
                 UiThread.runLater(model::extractCredentials);

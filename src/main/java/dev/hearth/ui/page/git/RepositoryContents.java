@@ -29,7 +29,7 @@ public record RepositoryContents(
 
     private static final int MAX_LISTED = 3;
 
-    /** Classifies the contents as far as they determine what Hearth does. */
+    /** Who the branch's content belongs to, which determines whether Hearth may write to it. */
     public enum Ownership {
         /** The repository has no branches. */
         EMPTY,

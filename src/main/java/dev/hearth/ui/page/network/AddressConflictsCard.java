@@ -2,10 +2,10 @@
 package dev.hearth.ui.page.network;
 
 import dev.hearth.domain.network.AddressConflict;
+import dev.hearth.domain.network.AddressConflictCode;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressPlan;
-import dev.hearth.domain.network.ConflictCode;
-import dev.hearth.domain.network.DhcpAdvice;
+import dev.hearth.domain.network.DhcpRangeAdvice;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
@@ -30,7 +30,7 @@ final class AddressConflictsCard extends CachingVBox {
     private final Texts texts;
     private final AddressOwnerLabels labels;
     private final VBox rows = new CachingVBox(8);
-    /** The checkboxes of responding devices. Their labels include the age of the sighting. */
+    /** The checkboxes of the devices that responded to a scan. Their labels say how long ago each device responded. */
     private final Map<CheckBox, DiscoveredDevice> deviceCheckBoxes = new HashMap<>();
 
     AddressConflictsCard(NetworkViewModel model, AddressOwnerLabels labels, Texts texts) {
@@ -72,7 +72,7 @@ final class AddressConflictsCard extends CachingVBox {
             rows.getChildren().add(row(Icon.WARNING, "h-warn", texts.get("network.no-room")));
         }
         for (AddressConflict conflict : conflicts) {
-            boolean blocks = conflict.code() != ConflictCode.POOL_TOO_SMALL;
+            boolean blocks = conflict.code() != AddressConflictCode.POOL_TOO_SMALL;
             rows.getChildren()
                     .add(row(
                             blocks ? Icon.ERROR : Icon.WARNING,
@@ -95,7 +95,8 @@ final class AddressConflictsCard extends CachingVBox {
     }
 
     /**
-     * Creates the row for planned addresses that are in use. The device may be one of the user's that will be removed.
+     * Creates the row for planned addresses that are in use. The user can mark the device as their own, for example if
+     * they are going to remove it.
      */
     private Node inUseRow(NetworkScanViewModel.AddressesInUse usage) {
         String message = texts.get("network.busy", Map.of("owner", labels.ownerLabel(usage.owner())));
@@ -136,7 +137,7 @@ final class AddressConflictsCard extends CachingVBox {
             return Optional.of(texts.get("network.router.unknown"));
         }
         return model.plan()
-                .flatMap(plan -> DhcpAdvice.of(plan)
+                .flatMap(plan -> DhcpRangeAdvice.of(plan)
                         .map(advice -> texts.get(
                                 "network.router." + adviceKey(plan, advice),
                                 Map.of(
@@ -150,7 +151,7 @@ final class AddressConflictsCard extends CachingVBox {
      * Selects the advice. A node may stay in the DHCP range if it has a reservation; the VIP and the MetalLB pool may
      * not.
      */
-    private String adviceKey(AddressPlan plan, DhcpAdvice advice) {
+    private String adviceKey(AddressPlan plan, DhcpRangeAdvice advice) {
         boolean nodesInRange = model.conflicts().getValue().isEmpty()
                 && plan.lan().nodes().values().stream().anyMatch(advice.current()::contains);
         return !advice.requiresChange() ? "keep" : nodesInRange ? "nodes" : "change";

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats address owners and conflicts as text. */
+/**
+ * Formats address owners (the roles that an IP address has in the plan, such as a node, the VIP or the DHCP range) and
+ * their conflicts as text.
+ */
 final class AddressOwnerLabels implements SubnetMapLabels {
     private final Texts texts;
     private final NetworkScanViewModel scan;

@@ -47,7 +47,8 @@ public final class DhcpLeaseCheck {
             query.reset();
         } else {
             List<NodeSpec> nodes = ClusterDraftValidator.parseNodes(model.get());
-            // The targets identify the LAN. Include the gateway, so that this also works without nodes.
+            // The scanner determines the LAN from the target addresses. Include the gateway, so that the check also
+            // works before any node is entered.
             List<Ipv4> targets = Stream.concat(
                             claims
                                     .getValue()

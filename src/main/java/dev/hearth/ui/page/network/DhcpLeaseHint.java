@@ -20,14 +20,14 @@ enum DhcpLeaseHint {
     UNKNOWN(Icon.NOT_CHECKED, "h-muted"),
     /** None of the reporting hosts uses DHCP. */
     NONE(Icon.NOT_CHECKED, "h-muted"),
-    /** This workstation has a lease in the range, so its address may change. */
+    /** This workstation has a lease inside the DHCP range, so its address may change. */
     DESKTOP(Icon.INFO, "h-running"),
     /**
-     * A lease is outside the range: either it is a reservation, as intended, or the router's range is larger than the
-     * one entered.
+     * A lease is outside the DHCP range: either it is a reservation, as intended, or the router's range is larger than
+     * the one entered.
      */
     OUTSIDE(Icon.INFO, "h-running"),
-    /** A node has a lease inside the range, so its address may change. */
+    /** A node has a lease inside the DHCP range, so its address may change. */
     INSIDE(Icon.WARNING, "h-warn"),
     /** The DHCP server is not the gateway. */
     ELSEWHERE(Icon.INFO, "h-running"),

@@ -11,7 +11,7 @@ import dev.hearth.ui.control.ResponsiveColumns;
 import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.fx.Ticker;
+import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class NetworkPage implements WizardPage {
     /** Minimum width in pixels at which the form and the map are shown side by side. */
     private static final double TWO_COLUMN_MIN_WIDTH = 740;
 
-    /** This is often enough, because ages are shown in minutes. */
+    /** How often the displayed ages of scan results are updated. They are shown in minutes, so this is often enough. */
     private static final Duration AGE_UPDATE_INTERVAL = Duration.ofSeconds(10);
 
     private final NetworkViewModel model;
@@ -65,7 +65,7 @@ public final class NetworkPage implements WizardPage {
             if (key.startsWith("network.") && !key.equals("network.subnet")) {
                 String defaultExample = row.input().getPromptText();
                 row.withDefault(model.claimsProperty()
-                        .map(claims -> claims.map(value -> AddressPlaceholder.of(key, defaultExample, value))
+                        .map(claims -> claims.map(value -> AddressFieldPlaceholder.of(key, defaultExample, value))
                                 .orElse("")));
             }
             rows.add(row);
@@ -80,14 +80,14 @@ public final class NetworkPage implements WizardPage {
         scanBar = new NetworkScanBar(model.scan(), texts, clock);
         SubnetMapCard map = new SubnetMapCard(model, labels, undo, scanBar, texts);
         AddressConflictsCard conflicts = new AddressConflictsCard(model, labels, texts);
-        RouterCard router = new RouterCard(model, texts, clock);
+        RouterSettingsCard router = new RouterSettingsCard(model, texts, clock);
         VBox right = new CachingVBox(16, map, conflicts, router);
         right.setPrefWidth(576);
         VBox.setVgrow(map, Priority.ALWAYS);
         HBox.setHgrow(right, Priority.ALWAYS);
         view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
         view.setId("network-scroll");
-        Ticker.whileShown(view, AGE_UPDATE_INTERVAL, () -> {
+        PeriodicFxTask.whileShown(view, AGE_UPDATE_INTERVAL, () -> {
             scanBar.updateStatus();
             map.updateSightings();
             conflicts.updateDeviceLabels();

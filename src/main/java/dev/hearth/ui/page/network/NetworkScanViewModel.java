@@ -33,7 +33,7 @@ import javafx.beans.value.ObservableValue;
 
 /**
  * Scans the LAN on request and reports planned IP addresses that are already in use. The user can mark a device as
- * their own, which is trusted and stored with the plan.
+ * their own to accept the conflict. That decision is not verified, and is stored with the plan.
  */
 public final class NetworkScanViewModel {
     private static final Map<AddressOwner, String> FIELD_BY_OWNER = Map.of(
@@ -87,7 +87,10 @@ public final class NetworkScanViewModel {
             return devices.stream().map(DiscoveredDevice::address).allMatch(ownAddresses::contains);
         }
 
-        /** Lists the other devices with their IP address, MAC address and name, as evidence for a problem. */
+        /**
+         * Lists the devices that the user has not marked as their own, with their IP address, MAC address and name, for
+         * a problem message.
+         */
         String describeForeignDevices() {
             return devices.stream()
                     .filter(sighting -> !ownAddresses.contains(sighting.address()))
@@ -127,7 +130,7 @@ public final class NetworkScanViewModel {
             findVendors(newValue);
         });
         model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
-        // Another cluster may be on a network that has not been scanned.
+        // Discard the scan results when another cluster is opened, because it may be on a different network.
         model.onOpened(() -> {
             stop();
             state.set(State.NEVER);
@@ -270,8 +273,8 @@ public final class NetworkScanViewModel {
     private Optional<AddressesInUse> findAddressesInUse(AddressClaims allClaims, AddressOwner owner) {
         NetworkScanResult occupancy = model.occupancyProperty().get();
         Set<String> nodeMacs = nodeMacs(allClaims);
-        // An address claimed by another owner is an overlap, which is reported elsewhere. A device with a node's MAC
-        // address is this cluster.
+        // Skip addresses that the plan also assigns to another owner, because that overlap is reported elsewhere. Skip
+        // devices with a node's MAC address, because they belong to this cluster.
         List<DiscoveredDevice> devices = allClaims.of(owner).map(occupancy::devicesIn).orElse(List.of()).stream()
                 .filter(sighting -> !nodeMacs.contains(sighting.mac())
                         && allClaims.list().stream()

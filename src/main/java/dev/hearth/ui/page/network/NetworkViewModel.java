@@ -39,7 +39,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
-/** Edits the address plan and keeps its fields and the claims on the subnet map in sync. */
+/** Edits the address plan, and keeps its input fields and the address ranges on the subnet map in sync. */
 public final class NetworkViewModel implements PageModel {
     private final PageContext context;
     private final LocalNetwork localNetwork;
@@ -151,8 +151,8 @@ public final class NetworkViewModel implements PageModel {
     public record UndoState(String name, ClusterDraft.Network network, Set<String> ownDevices) {}
 
     /**
-     * Returns the undo history. One step is leaving a field, dropping a block, marking a device or applying a
-     * suggestion.
+     * Returns the undo history. Leaving a field, finishing a drag on the map, marking a device and applying a
+     * suggestion are each one undo step.
      */
     public UndoHistory<UndoState> history() {
         return history;
@@ -209,8 +209,8 @@ public final class NetworkViewModel implements PageModel {
     }
 
     /**
-     * Returns the API address if it is an imported server's own. The map assigns it to that server only, and
-     * suggestions never change it.
+     * Returns the API server's address if it is a server's own IP address, as in an imported cluster without a VIP. The
+     * map shows that address only as the server's, and suggestions never change it.
      */
     private Optional<Ipv4> serverApiAddress() {
         return claims.get()
@@ -247,7 +247,10 @@ public final class NetworkViewModel implements PageModel {
         noFreeAddresses.set(lan.isPresent() && plan.isEmpty());
     }
 
-    /** Moves a dragged block to a range. The ingress IP moves with the pool that contains it. */
+    /**
+     * Moves an owner's addresses to the range that they were dragged to. The ingress IP moves with the pool that
+     * contains it.
+     */
     public void move(AddressOwner owner, AddressRange target) {
         switch (owner.kind()) {
             case VIP -> edit(NetworkDraftEdits::withVip, target);

@@ -80,7 +80,7 @@ final class SubnetMapCard extends CachingVBox {
         VBox.setVgrow(stack, Priority.ALWAYS);
         ResponsiveColumns mapAndLegend = new ResponsiveColumns(stack, legend, TWO_COLUMN_MIN_WIDTH);
         VBox.setVgrow(mapAndLegend, Priority.ALWAYS);
-        // The table uses their space.
+        // Hide the address description and the legend while the table is shown, because the table needs their space.
         for (Node part : List.of(cursorArea, legend)) {
             part.visibleProperty().bind(table.visibleProperty().not());
             part.managedProperty().bind(part.visibleProperty());
@@ -107,7 +107,7 @@ final class SubnetMapCard extends CachingVBox {
         show(model.claimsProperty().get());
     }
 
-    /** Updates the displayed ages and vendors. */
+    /** Updates the displayed ages and vendors of the devices that responded. */
     void updateSightings() {
         map.updateDescription();
         table.refresh();

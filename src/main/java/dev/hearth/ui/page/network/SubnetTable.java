@@ -64,7 +64,7 @@ final class SubnetTable extends TableView<AddressMap.Segment> {
         if (!getItems().equals(rows)) {
             getItems().setAll(rows);
         }
-        // An equal row may have different owners.
+        // Refresh even if the rows are equal, because their owners may have changed.
         refresh();
     }
 

@@ -8,7 +8,7 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.draft.DraftModel;
@@ -82,14 +82,14 @@ public final class NodesPage implements WizardPage {
                                 texts.get("help.hosts")),
                         Buttons.of("add-node", Icon.ADD, texts.get("nodes.add"), model::add));
         VBox left = new CachingVBox(16, nodes, preflight);
-        // Without a report, the card is only as tall as its single line.
+        // Until the preflight checks have a report, their card is only as tall as its single line.
         model.preflight().stateProperty().subscribe(state -> {
             boolean hasReport = state.report().isPresent();
             VBox.setVgrow(preflight, hasReport ? Priority.ALWAYS : Priority.NEVER);
             preflight.setMinHeight(hasReport ? 240 : VBox.USE_PREF_SIZE);
         });
         HBox.setHgrow(left, Priority.ALWAYS);
-        // Take the remaining width regardless of the content, and the larger share in a narrow window.
+        // The left column takes the remaining width regardless of its content, and the larger share in a narrow window.
         left.setPrefWidth(440);
         left.setMinWidth(360);
         VBox right = new CachingVBox(16, editor, sshDefaults);
@@ -106,7 +106,7 @@ public final class NodesPage implements WizardPage {
         view = new DialogOverlay(page);
         HostKeyDialog.install(view, model.hostKeyCheck().promptProperty(), texts);
         undo.installShortcuts(view);
-        EscapeKey.install(view, model::stop);
+        EscapeKeyHandler.install(view, model::stop);
     }
 
     @Override

@@ -58,7 +58,8 @@ public enum PassphraseStrength {
     }
 
     /**
-     * Returns whether the strength suffices. Anyone who has the file can guess offline for years without being noticed.
+     * Returns whether the passphrase is strong enough for a recovery kit. Anyone who has the kit file can guess offline
+     * for years without being noticed.
      */
     boolean isSufficient() {
         return compareTo(GOOD) >= 0;

@@ -3,8 +3,8 @@ package dev.hearth.ui.page.recovery;
 
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.clusterimport.ImportView;
-import dev.hearth.ui.clusterimport.ImportViewModel;
+import dev.hearth.ui.clusterimport.ImportMethodView;
+import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogField;
@@ -27,7 +27,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Asks for a recovery kit and its passphrase, then shows the kit's contents. */
-public final class RecoveryKitImportView implements ImportView {
+public final class RecoveryKitImportView implements ImportMethodView {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
@@ -121,12 +121,12 @@ public final class RecoveryKitImportView implements ImportView {
         if (contents.spec().isEmpty()) {
             lines.getChildren().add(new IconText(Icon.NOT_CHECKED, "h-warn", texts.get("kit-opening.questions")));
         }
-        contents.problems().forEach(problem -> lines.getChildren().add(ImportView.problemNode(problem, texts)));
+        contents.problems().forEach(problem -> lines.getChildren().add(ImportMethodView.problemNode(problem, texts)));
         return lines;
     }
 
     @Override
-    public ImportViewModel viewModel() {
+    public ImportMethodViewModel viewModel() {
         return model;
     }
 }

@@ -14,9 +14,9 @@ import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
-import dev.hearth.ui.clusterimport.ClusterImport;
-import dev.hearth.ui.clusterimport.ImportViewModel;
-import dev.hearth.ui.hostkey.HostKeyCheck;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow;
+import dev.hearth.ui.clusterimport.ImportMethodViewModel;
+import dev.hearth.ui.hostkey.HostKeyConfirmation;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
@@ -33,12 +33,12 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
 /** Imports a cluster built on another workstation from the plan in its recovery kit. Used only on the FX thread. */
-public final class RecoveryKitImportViewModel implements ImportViewModel {
+public final class RecoveryKitImportViewModel implements ImportMethodViewModel {
     private final PageContext context;
     private final RecoveryKitStore recoveryKits;
     private final PlanFileStore planFiles;
     private final AsyncValue<KitContents> inspection;
-    private final ClusterImport clusterImport;
+    private final ClusterImportWorkflow clusterImport;
     private final StringProperty file = new SimpleStringProperty("");
     private final StringProperty passphrase = new SimpleStringProperty("");
 
@@ -72,8 +72,9 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
         this.planFiles = planFiles;
         this.context = context;
         this.inspection = new AsyncValue<>(context.background(), context.ui());
-        this.clusterImport = new ClusterImport(context, new HostKeyCheck(remoteHosts, "host-key"), clusterStore);
-        // The result applies to the previous input.
+        this.clusterImport =
+                new ClusterImportWorkflow(context, new HostKeyConfirmation(remoteHosts, "host-key"), clusterStore);
+        // Discard the result when the input changes, because it applies to the previous input.
         file.addListener((observable, oldValue, newValue) -> inspection.reset());
         passphrase.addListener((observable, oldValue, newValue) -> inspection.reset());
     }
@@ -117,8 +118,8 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
     }
 
     /**
-     * The plan names a kit path on the workstation that created it. If no kit exists at that path here, the opened file
-     * becomes the cluster's kit.
+     * Returns the plan with a recovery kit path that is valid on this workstation. The plan names a path on the
+     * workstation that created the kit. If no kit exists at that path here, the opened file becomes the cluster's kit.
      */
     private ClusterDraft withLocalKitPath(ClusterDraft plan, Path openedKit) {
         ClusterDraft.Recovery recovery = plan.platform().recovery();
@@ -161,7 +162,7 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
         passphrase.set("");
     }
 
-    public ClusterImport arrival() {
+    public ClusterImportWorkflow arrival() {
         return clusterImport;
     }
 

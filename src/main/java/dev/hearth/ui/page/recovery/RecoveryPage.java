@@ -52,7 +52,7 @@ public final class RecoveryPage implements WizardPage {
                 Icon.RECOVERY_KIT,
                 texts.get("recovery.title"),
                 file,
-                new ExistingKitNote(model, texts),
+                new RecoveryKitStatusNote(model, texts),
                 passphrase,
                 new PassphraseStrengthBar(model.strengthProperty(), texts),
                 repeat,

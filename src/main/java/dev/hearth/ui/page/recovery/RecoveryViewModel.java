@@ -5,7 +5,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Recovery;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -126,7 +126,7 @@ public final class RecoveryViewModel implements PageModel {
     @Override
     public void onEnter() {
         context.background().execute(PassphraseStrength::warmUp);
-        // The files may have changed while another page was shown.
+        // Check the kit files again, because they may have changed while another page was shown.
         targetKit.reset();
         restoreKit.reset();
         checkKits();
@@ -144,7 +144,7 @@ public final class RecoveryViewModel implements PageModel {
         restoreKit.reset();
         passphrase.clear();
         restorePassphrase.clear();
-        // Dialogs also store these secrets.
+        // Remove these secrets from the store directly, because dialogs can also have stored them.
         List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase()).forEach(secretStore::remove);
         List.of(PASSPHRASE, CONFIRMATION, RESTORE_PASSPHRASE, KEPT_AT)
                 .forEach(path -> model.reportProblems(path, List.of()));
@@ -154,8 +154,8 @@ public final class RecoveryViewModel implements PageModel {
     }
 
     /**
-     * Records that the cluster exists and has what it restored from an older kit. That kit and its passphrase are no
-     * longer required.
+     * Records that the cluster has been built. It already contains anything that was restored from an older recovery
+     * kit, so that kit and its passphrase are no longer required.
      */
     public void markClusterExists() {
         clusterExists = true;
@@ -188,10 +188,13 @@ public final class RecoveryViewModel implements PageModel {
 
     /** Returns whether the cluster is restored from the kit at the target path. */
     boolean restoresFromExistingKit() {
-        return recovery().map(RecoverySpec::restore).equals(recovery().map(RecoverySpec::file));
+        return recovery().map(RecoveryKitSpec::restore).equals(recovery().map(RecoveryKitSpec::file));
     }
 
-    /** Restores from the existing kit, which belongs to an earlier cluster that this one replaces. */
+    /**
+     * Selects the kit at the target path as the one to restore from. That kit belongs to an earlier cluster, which this
+     * cluster replaces.
+     */
     void restoreFromExistingKit() {
         targetKit.stateProperty().get().request().ifPresent(kit -> {
             field("recovery.restore").textProperty().set(kit.file().toString());
@@ -204,7 +207,7 @@ public final class RecoveryViewModel implements PageModel {
     }
 
     /** Returns the recovery settings if they are valid, ignoring the other platform settings. */
-    private Optional<RecoverySpec> recovery() {
+    private Optional<RecoveryKitSpec> recovery() {
         ClusterDraft draft = model.get();
         return ClusterDraftValidator.parsePlatform(draft.withPlatform(ClusterDraft.Platform.empty()
                         .withRecovery(draft.platform().recovery())))
@@ -281,8 +284,8 @@ public final class RecoveryViewModel implements PageModel {
     }
 
     /**
-     * Returns the problems with the secrets, which are not part of the draft, and with unanswered settings. The CLI
-     * reports the same.
+     * Returns the problems with the passphrases, which are not part of the draft, and with settings that the user has
+     * left empty. The CLI reports the same problems.
      */
     private List<Problem> inputProblems() {
         List<Problem> found = new ArrayList<>();
@@ -299,7 +302,7 @@ public final class RecoveryViewModel implements PageModel {
         if (hasRestoreKit() && !clusterExists && !hasSecret(SecretRef.restorePassphrase())) {
             found.add(emptyFieldProblem(RESTORE_PASSPHRASE));
         }
-        recovery().flatMap(RecoverySpec::findPendingAction).ifPresent(found::add);
+        recovery().flatMap(RecoveryKitSpec::findPendingAction).ifPresent(found::add);
         return found;
     }
 

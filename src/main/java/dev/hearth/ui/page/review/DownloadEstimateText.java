@@ -48,9 +48,9 @@ record DownloadEstimateText(Texts texts) {
     }
 
     /**
-     * Describes how a file is verified.
+     * Describes how a downloaded file is verified.
      *
-     * @param mirrored whether the plan uses a mirror, which then also supplies the checksum
+     * @param mirrored whether the plan uses a download mirror, which then also supplies the checksum
      */
     String provenanceText(ChecksumSource provenance, boolean mirrored) {
         String key = "provenance." + provenance.name().toLowerCase(Locale.ROOT).replace('_', '-');

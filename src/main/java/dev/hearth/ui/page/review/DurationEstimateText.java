@@ -35,7 +35,10 @@ record DurationEstimateText(Texts texts) {
         return time.substring(0, 1).toUpperCase(Locale.ROOT) + time.substring(1);
     }
 
-    /** Describes how much of the time is spent waiting for external services. Empty if it is negligible. */
+    /**
+     * Describes how much of the time is spent waiting for the certificate authority and for DNS. Empty if it is
+     * negligible.
+     */
     Optional<String> externalWaitText(DurationEstimate forecast) {
         return forecast.external().max().toSeconds() < MINUTE / 2
                 ? Optional.empty()

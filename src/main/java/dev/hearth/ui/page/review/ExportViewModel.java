@@ -18,7 +18,7 @@ import javafx.beans.value.ObservableValue;
 
 /** Exports the plan as a plan file, or as a script that builds the cluster without Hearth. */
 public final class ExportViewModel {
-    /** The extension that the installers associate with Hearth through a MIME type. */
+    /** The file extension that Hearth's installers associate with the application through a MIME type. */
     static final String PLAN_EXTENSION = ".hearth.yaml";
 
     static final String SCRIPT_EXTENSION = ".sh";

@@ -17,7 +17,7 @@ record PermissionsText(Texts texts) {
         /** Logs in as root and needs no sudo. */
         ROOT,
         PASSWORD,
-        /** Passwordless sudo. */
+        /** Uses passwordless sudo. */
         FREE;
 
         static Elevation forAccess(SshAccess access) {

@@ -87,8 +87,8 @@ final class PlannedChangesCard extends CachingVBox {
         displayedState =
                 DelayedBusyIndicator.of(model.stateProperty(), state -> state.phase() == Phase.RUNNING, State.none());
         displayedState.subscribe(this::updateHeadline);
-        // The reason for a planning failure arrives just after the failure itself, and the duration estimate just after
-        // the plan.
+        // Also update on the undelayed state, because the reason for a planning failure arrives just after the failure
+        // itself, and the duration estimate just after the plan.
         model.stateProperty().subscribe(state -> show());
         model.problems().subscribe(problems -> show());
         model.downloadsProperty().subscribe(downloads -> updateHeadline(displayedState.getValue()));
@@ -189,7 +189,8 @@ final class PlannedChangesCard extends CachingVBox {
         age.setText(state.finishedAt()
                 .map(at -> texts.get("review.age", Map.of("age", RelativeTime.format(at, clock.instant(), texts))))
                 .orElse(""));
-        // If the input is complete, the plan is being generated, so there is nothing to report.
+        // Hide the "incomplete input" headline if the input is complete, because then the plan is only still being
+        // generated.
         headline.setVisible(state.phase() != Phase.NONE || model.spec().isEmpty());
         String count = String.valueOf(state.dryRun().count());
         String upToDate = String.valueOf(state.dryRun().satisfied().size());

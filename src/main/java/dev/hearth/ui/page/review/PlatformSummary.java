@@ -2,13 +2,13 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.i18n.Texts;
 import java.net.URI;
@@ -36,9 +36,9 @@ final class PlatformSummary {
     /**
      * Returns the rows, or an empty list if only the control plane is built.
      *
-     * @param existingCertificate the evidence of an existing certificate that is kept
+     * @param existingCertificate the dry run's description of an existing certificate that is kept, if any
      */
-    List<Row> rows(ClusterSpec spec, Optional<Message> existingCertificate) {
+    List<Row> rows(ClusterSpec spec, Optional<LocalizableMessage> existingCertificate) {
         PlatformSpec platform = spec.platform();
         if (platform == null) {
             return List.of();
@@ -57,7 +57,7 @@ final class PlatformSummary {
         rows.add(new Row("budget", AcmeRateLimitText.of(platform, existingCertificate, texts)));
         rows.add(new Row("git", gitText(platform.git())));
         rows.add(new Row("argo", texts.get(platform.highAvailability() ? "review.argo.ha" : "review.argo.one")));
-        RecoverySpec kit = platform.recovery();
+        RecoveryKitSpec kit = platform.recovery();
         rows.add(new Row(
                 "kit",
                 kit.backupLocation() == null

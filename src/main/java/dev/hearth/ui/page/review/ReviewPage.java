@@ -80,7 +80,8 @@ public final class ReviewPage implements WizardPage {
         exports.scriptProperty()
                 .subscribe(state -> state.value()
                         .ifPresentOrElse(
-                                script -> view.show(ScriptDialog.of(script, texts, exports::closeScript)), view::hide));
+                                script -> view.show(PlanScriptDialog.of(script, texts, exports::closeScript)),
+                                view::hide));
         view.addEventHandler(KeyEvent.KEY_PRESSED, key -> {
             if (SEARCH.match(key)) {
                 changes.focusSearch();

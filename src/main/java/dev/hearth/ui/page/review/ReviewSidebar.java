@@ -2,8 +2,8 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
@@ -57,7 +57,8 @@ final class ReviewSidebar extends CachingVBox {
         }
         platform.show(model.spec()
                 .map(spec -> facts.rows(
-                        spec, state.dryRun().evidence(StepNames.CERTIFICATE).map(Evidence::message)))
+                        spec,
+                        state.dryRun().evidence(WellKnownStepIds.CERTIFICATE).map(StepEvidence::message)))
                 .orElse(List.of()));
         List<String> lines = new UnchangedItemsText(texts).lines(model.spec(), state);
         if (!lines.equals(shownUnchanged)) {

@@ -2,15 +2,15 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.application.BuildCluster;
-import dev.hearth.application.run.DurationHistory;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
+import dev.hearth.application.run.StepDurationLoader;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.Remediation;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -30,7 +30,7 @@ import dev.hearth.ui.dryrun.ChangeLabels;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.dryrun.DurationEstimate;
-import dev.hearth.ui.dryrun.ResumedBuild;
+import dev.hearth.ui.dryrun.ResumedBuildCheck;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -61,8 +61,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
     private final PageContext context;
     private final BuildCluster buildCluster;
-    private final RunPlan runPlan;
-    private final DurationHistory durationHistory;
+    private final RunPreparedPlan runPlan;
+    private final StepDurationLoader durationHistory;
     private final DraftModel model;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.none());
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
@@ -80,9 +80,9 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private final AsyncValue<DownloadEstimate> downloads;
     private final DryRunTask dryRunTask;
     /** What the journal records about an unfinished run of this cluster. Empty if there is none. */
-    private final AsyncValue<Optional<ResumedBuild>> unfinishedRun;
+    private final AsyncValue<Optional<ResumedBuildCheck>> unfinishedRun;
 
-    private ResumedBuild resumeState = ResumedBuild.NONE;
+    private ResumedBuildCheck resumeState = ResumedBuildCheck.NONE;
     private boolean resuming;
     private boolean entered;
     private Runnable leaveHandler = () -> {};
@@ -91,7 +91,10 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private Supplier<Optional<Problem>> inputBlocker = Optional::empty;
 
     public ReviewViewModel(
-            PageContext context, BuildCluster buildCluster, RunPlan runPlan, DurationHistory durationHistory) {
+            PageContext context,
+            BuildCluster buildCluster,
+            RunPreparedPlan runPlan,
+            StepDurationLoader durationHistory) {
         this.buildCluster = buildCluster;
         this.runPlan = runPlan;
         this.durationHistory = durationHistory;
@@ -106,7 +109,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 .addListener((observable, oldValue, newValue) -> newValue.value()
                         .ifPresent(answer -> {
                             resuming = answer.isPresent();
-                            resumeState = answer.orElse(ResumedBuild.NONE).withDryRun(resumeState.lastDryRun());
+                            resumeState = answer.orElse(ResumedBuildCheck.NONE).withDryRun(resumeState.lastDryRun());
                             recompute();
                         }));
         model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
@@ -115,7 +118,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         model.onOpened(this::reset);
         model.keychainStateProperty().addListener((observable, oldValue, newValue) -> {
             if (entered && newValue.loadCount() != oldValue.loadCount()) {
-                // A dry run in progress does not have these passwords, so restart it.
+                // Passwords have been loaded from the keychain. A dry run in progress does not have them, so restart
+                // it.
                 startDryRun();
             }
         });
@@ -125,7 +129,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private void reset() {
         stopBackgroundWork();
         resuming = false;
-        resumeState = ResumedBuild.NONE;
+        resumeState = ResumedBuildCheck.NONE;
         filter.set(ChangeFilter.ALL);
         setState(State.none());
     }
@@ -188,7 +192,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Sets the preflight gate.
+     * Sets the source of preflight problems.
      *
      * @param blocker supplies the preflight problem that blocks a new build
      */
@@ -197,9 +201,10 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Sets the input gate.
+     * Sets the source of input problems.
      *
-     * @param blocker supplies a problem with unconfirmed input, which also blocks a resumed build
+     * @param blocker supplies a problem with unconfirmed input, such as a mismatched passphrase, which also blocks a
+     *     resumed build
      */
     public void setInputBlocker(Supplier<Optional<Problem>> blocker) {
         inputBlocker = blocker;
@@ -227,7 +232,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         }
         Optional<Problem> preflightProblem = findPreflightBlocker();
         if (preflightProblem.isPresent()) {
-            // The user pressed the button before the dry run finished.
+            // The problem was not displayed yet, because the user pressed the button before the dry run finished.
             navigateTo(preflightProblem.get());
             return false;
         }
@@ -254,7 +259,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         return model.spec().map(ClusterSpec::quorum);
     }
 
-    /** Sets the step order, {@code keep} or {@code overlap}, and repeats the dry run. */
+    /** Sets the step order, {@code keep} (sequential) or {@code overlap} (parallel), and repeats the dry run. */
     public void setStepOrder(String order) {
         ClusterDraft.Advanced advanced = model.get().advanced();
         model.edit(draft -> draft.withAdvanced(advanced.withOrder(order)));
@@ -270,7 +275,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
             return;
         }
         if (!spec.equals(reviewedSpec)) {
-            // Consent applies to one plan only.
+            // Consent to reboot nodes applies to one plan only.
             reviewedSpec = spec;
             rebootConsents.set(Set.of());
             resumeState = resumeState.withDryRun(Optional.empty());
@@ -279,7 +284,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         unfinishedRun.load(() -> {
             List<JournalEntry> journal = runPlan.history(spec.get().name());
             return UnfinishedRuns.findStart(journal)
-                    .map(startedAt -> new ResumedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
+                    .map(startedAt -> new ResumedBuildCheck(UnfinishedRuns.completedSteps(journal), Optional.empty()));
         });
         dryRunTask.start(() -> durationHistory.applyTo(buildCluster.plan(spec.get())), this);
     }
@@ -384,7 +389,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
      */
     static List<ReleaseFile> requiredDownloads(PreparedPlan prepared, DryRunResult dryRun) {
         Releases releases = prepared.releases();
-        List<String> cachedArchitectures = dryRun.evidence(StepNames.DOWNLOAD_K3S)
+        List<String> cachedArchitectures = dryRun.evidence(WellKnownStepIds.DOWNLOAD_K3S)
                 .flatMap(evidence -> evidence.find(StepFact.CachedBinaries.class))
                 .map(StepFact.CachedBinaries::architectures)
                 .orElse(List.of());
@@ -425,7 +430,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         if (state.get().phase() == Phase.FINISHED || state.get().phase() == Phase.FAILED) {
             findPreflightBlocker().ifPresent(found::add);
         }
-        // The CLI prints this warning before each run. Here it appears above the button.
+        // Warn if no backup location is recorded for the recovery kit. The CLI prints this warning before each run;
+        // here it appears above the Build button.
         model.spec()
                 .flatMap(spec -> Optional.ofNullable(spec.platform()))
                 .flatMap(platform -> platform.recovery().findPendingAction())
@@ -448,8 +454,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Returns the preflight problem, if any. An unfinished build resumes without new checks, unless it includes a
-     * machine that it did not have before.
+     * Returns the preflight problem, if any. An unfinished build resumes without new checks, unless the plan now
+     * includes a machine that the build did not start with.
      */
     private Optional<Problem> findPreflightBlocker() {
         return isResuming()
@@ -459,8 +465,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * Returns whether a build is being resumed. Another workstation has no journal, but the dry run finds its work on
-     * the nodes. The previous answer stays valid during a new dry run.
+     * Returns whether a build is being resumed. A build started on another workstation is not in this workstation's
+     * journal, but the dry run detects its work on the nodes. The previous result stays valid during a new dry run.
      */
     private boolean isResuming() {
         resuming |= state.get().dryRun().isInstallStarted();

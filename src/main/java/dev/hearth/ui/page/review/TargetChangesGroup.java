@@ -21,15 +21,15 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * The collapsible list of changes on one target. The instance is reused during a dry run, so that it keeps its focus
- * and expansion state.
+ * The collapsible list of changes on one target (a node, the cluster or this computer). The instance is reused during a
+ * dry run, so that it keeps its focus and expansion state.
  */
 final class TargetChangesGroup extends CachingVBox {
     private final ChangeRows rows;
     private final Texts texts;
     private final VBox body = new CachingVBox(4);
     private final Label count = Labels.singleLine("", "h-small", "h-muted");
-    /** Stays visible while the group is collapsed. */
+    /** The reboot warning, which stays visible while the group is collapsed. */
     private final IconText reboot;
 
     private final ExpandButton toggle;

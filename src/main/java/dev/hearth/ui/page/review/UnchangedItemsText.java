@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 
 /** Describes what the plan leaves unchanged. */
 record UnchangedItemsText(Texts texts) {
-    /** Maps each text key to the remediations that would make its statement false. */
+    /**
+     * Maps the text key of each statement about what stays unchanged to the remediations that would make the statement
+     * false.
+     */
     private static final Map<String, Set<Remediation>> CONFLICTING_REMEDIATIONS = new LinkedHashMap<>();
 
     static {

@@ -23,7 +23,7 @@ final class CloseDuringRunDialog {
     private static final double MIN_WIDTH = 560;
 
     private final RunViewModel model;
-    /** The action of the last answer, to be run when the run has ended. */
+    /** The action for the user's last answer, to be run when the run has ended. */
     private Runnable pendingClose = () -> {};
 
     CloseDuringRunDialog(RunViewModel model) {
@@ -82,7 +82,7 @@ final class CloseDuringRunDialog {
         return alert;
     }
 
-    /** Called once for each answer that stopped the run. */
+    /** Runs the pending action at most once. Called once for each answer that stopped the run. */
     private void onRunEnded() {
         Runnable action = pendingClose;
         pendingClose = () -> {};

@@ -3,7 +3,7 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
@@ -26,7 +26,7 @@ final class EventLogFormatter {
         LogLevel level = entry.event() instanceof RunEvent.StepFailed || entry.event() instanceof RunEvent.RunProblem
                 ? LogLevel.PROBLEM
                 : LogLevel.EVENT;
-        return text(entry.event(), "", Message::english)
+        return text(entry.event(), "", LocalizableMessage::english)
                 .map(text -> entry.event() instanceof RunEvent.StepEvent stepEvent
                         ? LogLine.of(entry.at(), stepEvent.step(), level, text, plan)
                         : new LogLine(entry.at(), "", "", level, text))
@@ -41,7 +41,7 @@ final class EventLogFormatter {
      *     pane
      * @param translator translates evidence
      */
-    private Optional<String> text(RunEvent event, String step, Function<Message, String> translator) {
+    private Optional<String> text(RunEvent event, String step, Function<LocalizableMessage, String> translator) {
         return switch (event) {
             case RunEvent.StepActing e ->
                 stepText(

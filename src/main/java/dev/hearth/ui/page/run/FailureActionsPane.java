@@ -38,14 +38,16 @@ final class FailureActionsPane extends CachingVBox {
     private final Texts texts;
     private final int step;
     private final VBox likeliestCause = new CachingVBox(3);
-    /** Placed below the buttons, so that they stay visible in a small window. */
+    /**
+     * The evidence for the cause. It is placed below the buttons, so that the buttons stay visible in a small window.
+     */
     private final VBox evidence = new CachingVBox(3);
 
     private final VBox otherCauses = new CachingVBox(8);
     private final FlowPane buttons;
     private final Button remediateButton;
     private final Button retryButton;
-    /** Referenced here and registered weakly, because the observed values outlive this view. */
+    /** Held in a field and registered as a weak listener, because the observed values outlive this view. */
     private final InvalidationListener updateListener = changed -> show();
 
     /**
@@ -57,7 +59,7 @@ final class FailureActionsPane extends CachingVBox {
             RunViewModel model,
             FailureDiagnosisViewModel diagnosis,
             ObservableValue<FailureDiagnosisViewModel.DiagnosisState> diagnosisState,
-            LockTakeover lockTakeover,
+            StaleLockTakeover lockTakeover,
             ChangedHostKeyAction newHostKeys,
             Runnable retry,
             Runnable saveReport) {
@@ -74,7 +76,7 @@ final class FailureActionsPane extends CachingVBox {
                 () -> findRemediable().ifPresent(diagnosis::remediate),
                 Styles.SMALL);
         retryButton = Buttons.of("run-card-retry", Icon.RETRY, texts.get("run.button.retry"), retry, Styles.SMALL);
-        // The failure is shown before the run ends, because other branches continue.
+        // The failure is shown before the run ends, because steps that do not depend on the failed one continue.
         ObservableValue<Boolean> running = model.phaseProperty().map(RunPhase::isRunning);
         retryButton.disableProperty().bind(running);
         remediateButton.disableProperty().bind(running);
@@ -187,7 +189,7 @@ final class FailureActionsPane extends CachingVBox {
     }
 
     /**
-     * Creates the row for another cause.
+     * Creates the row for a less likely cause.
      *
      * @param remediates whether the remediation button belongs to this cause and is placed beside it
      */

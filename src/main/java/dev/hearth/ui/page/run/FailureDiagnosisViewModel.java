@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
-import dev.hearth.application.ReplanOperation;
+import dev.hearth.application.ReplanFailedRun;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
@@ -29,7 +29,7 @@ import javafx.beans.value.ObservableValue;
 public final class FailureDiagnosisViewModel {
     private final RunViewModel model;
     private final FailureDiagnostics diagnostics;
-    private final ReplanOperation replan;
+    private final ReplanFailedRun replan;
     private final DraftModel draft;
 
     private final Executor ui;
@@ -57,7 +57,7 @@ public final class FailureDiagnosisViewModel {
             Executor ui,
             Executor background,
             FailureDiagnostics diagnostics,
-            ReplanOperation replan) {
+            ReplanFailedRun replan) {
         this.diagnostics = diagnostics;
         this.replan = replan;
         this.model = model;
@@ -71,7 +71,7 @@ public final class FailureDiagnosisViewModel {
                 diagnose();
             }
         });
-        // The result applies to the failed run, not to the new one.
+        // Discard the diagnosis when a new run starts, because it applies to the failed run.
         model.phaseProperty().addListener((observable, oldValue, newValue) -> {
             if (newValue.isRunning() && !oldValue.isRunning()) {
                 work.cancel();
@@ -84,7 +84,7 @@ public final class FailureDiagnosisViewModel {
         return diagnosis;
     }
 
-    /** Starts a diagnosis and stops a running one, which does not include the newest failure. */
+    /** Starts a diagnosis. A diagnosis in progress is stopped, because it does not cover the newest failure. */
     private void diagnose() {
         Optional<PreparedPlan> prepared = model.planProperty().getValue();
         if (prepared.isEmpty()) {

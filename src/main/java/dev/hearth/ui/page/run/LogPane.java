@@ -145,8 +145,8 @@ final class LogPane extends CachingVBox {
                 scheduleScrollToEnd();
             }
         });
-        // Use a filter, because the list consumes the scroll events that it handles. Its new position is known only
-        // afterwards.
+        // Use an event filter, because the list consumes the scroll events that it handles. The list's new position is
+        // known only after it has handled the event.
         list.addEventFilter(ScrollEvent.SCROLL, scroll -> {
             if (scroll.getDeltaY() > 0) {
                 updateAutoScroll(true);
@@ -253,7 +253,7 @@ final class LogPane extends CachingVBox {
                         .orElse("")
                 : "";
         Detail detail = Objects.requireNonNullElse(level.getValue(), Detail.ACTIONS);
-        // A search shows individual lines.
+        // A search shows individual lines instead of one row per step.
         model.log()
                 .setFilter(
                         new LogFilter(

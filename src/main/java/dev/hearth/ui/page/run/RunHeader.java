@@ -4,7 +4,7 @@ package dev.hearth.ui.page.run;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
-import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
@@ -34,13 +34,16 @@ final class RunHeader extends CachingVBox {
     private final HBox stopButtons;
     private final HBox retryControl;
     private final Label activity;
-    /** Replaces the activity text, so that the content below does not shift. */
+    /**
+     * The question that confirms an immediate stop. It replaces the activity text, so that the content below does not
+     * shift.
+     */
     private final Label question = Labels.wrapping("", "h-failed", "h-small");
 
     RunHeader(
             RunViewModel model,
             Runnable retryControl,
-            LockTakeover lockTakeover,
+            StaleLockTakeover lockTakeover,
             Runnable saveReport,
             ObservableValue<Boolean> detailShown) {
         this.detailShown = detailShown;
@@ -74,7 +77,7 @@ final class RunHeader extends CachingVBox {
         Button confirmStop = button("stop-sure", Icon.STOP, () -> model.stop(RunEvent.CancelMode.NOW));
         confirmStop.getStyleClass().add("danger");
         confirmButtons = row(button("keep", Icon.RUN, this::cancelStop), confirmStop);
-        EscapeKey.install(confirmButtons, () -> {
+        EscapeKeyHandler.install(confirmButtons, () -> {
             cancelStop();
             return true;
         });

@@ -11,8 +11,8 @@ final class RunOperationTexts {
     private RunOperationTexts() {}
 
     /**
-     * Returns the operation's own headline if it has one, as it does for running and success, and otherwise the generic
-     * one.
+     * Returns the headline for an operation in a phase. Operations have their own headlines for the running and
+     * succeeded phases, and share generic ones for the other phases.
      */
     static String headline(OperationType operation, RunPhase phase, Texts texts) {
         String specificKey = "run.errand." + operation.id() + "." + phase.id();

@@ -10,9 +10,9 @@ import dev.hearth.ui.componentgraph.ComponentBoard.View;
 import dev.hearth.ui.componentgraph.ComponentOverview;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
-import dev.hearth.ui.fx.IncrementalWork;
-import dev.hearth.ui.fx.Ticker;
+import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
 import dev.hearth.ui.graph.LaneLayout;
@@ -57,8 +57,8 @@ public final class RunPage implements WizardPage {
     private final StepDetailPane detail;
     private final ComponentBoard board;
     private final CloseDuringRunDialog closeDialog;
-    private final Ticker ticker;
-    private final IncrementalWork incrementalBuild = new IncrementalWork();
+    private final PeriodicFxTask ticker;
+    private final ChunkedFxWork incrementalBuild = new ChunkedFxWork();
     private @Nullable GraphView graph;
     private @Nullable StepList list;
     /** Whether the current selection change comes from the user rather than from the run. */
@@ -68,7 +68,7 @@ public final class RunPage implements WizardPage {
 
     public RunPage(
             RunViewModel model,
-            LockTakeover lockTakeover,
+            StaleLockTakeover lockTakeover,
             ChangedHostKeyAction newHostKeys,
             FailureDiagnosisViewModel diagnosis,
             RunReportViewModel reports) {
@@ -121,7 +121,7 @@ public final class RunPage implements WizardPage {
                 .subscribe(preview -> preview.ifPresentOrElse(
                         previewed -> view.show(RunReportDialog.of(previewed, reports)), view::hide));
         HostKeyDialog.install(view, newHostKeys.promptProperty(), model.labels().texts());
-        ticker = new Ticker(Duration.ofSeconds(1), model::tick);
+        ticker = new PeriodicFxTask(Duration.ofSeconds(1), model::tick);
         model.planProperty().subscribe(plan -> plan.map(PreparedPlan::plan).ifPresent(this::show));
         model.selectedProperty().subscribe(ordinal -> select(ordinal.intValue()));
         model.addStepListener((ordinal, status) -> {

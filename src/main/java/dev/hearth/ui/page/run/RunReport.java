@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * A text report of a run for troubleshooting: every step with its status and evidence, the problems and their likely
- * causes, and the end of the log. It contains only IDs and facts. Evidence and log arrive redacted, and {@link #masked}
- * removes any known secret that slipped through.
+ * causes, and the end of the log. It uses IDs and values rather than translated text. Evidence and log lines are
+ * already redacted, and {@link #masked} removes any known secret that was missed.
  *
  * @param name the suggested file name
  */

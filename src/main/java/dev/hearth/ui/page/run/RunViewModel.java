@@ -4,9 +4,9 @@ package dev.hearth.ui.page.run;
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.component.ComponentId;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -52,16 +52,17 @@ import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The displayed state of a run, computed from the same entries as the journal. The graph, list, detail and log are
- * views of it and share its selection. Used only on the FX thread, to which the relay delivers the entries.
+ * The displayed state of a run, computed from the same entries as the journal. The graph, step list, step details and
+ * log are views of this model and share its selection. Used only on the FX thread, to which a
+ * {@link FxThreadBatchDispatcher} delivers the entries.
  */
 public final class RunViewModel implements PageModel {
-    private final RunPlan runPlan;
+    private final RunPreparedPlan runPlan;
     private final SecretStore secretStore;
     private final DraftModel draft;
     private final PlanLabels labels;
     private final InstantSource clock;
-    private final BatchRelay relay;
+    private final FxThreadBatchDispatcher relay;
 
     private final ObjectProperty<Optional<PreparedPlan>> plan = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<RunPhase> phase = new SimpleObjectProperty<>(RunPhase.IDLE);
@@ -93,11 +94,11 @@ public final class RunViewModel implements PageModel {
     private Consumer<PageId> navigator = page -> {};
 
     public RunViewModel(
-            RunPlan runPlan,
+            RunPreparedPlan runPlan,
             DraftModel draft,
             Texts texts,
             InstantSource clock,
-            BatchRelay relay,
+            FxThreadBatchDispatcher relay,
             SecretStore secretStore) {
         this.secretStore = secretStore;
         this.runPlan = runPlan;
@@ -359,7 +360,7 @@ public final class RunViewModel implements PageModel {
         problems.set(phase.get() == RunPhase.FAILED ? details.problems(run) : List.of());
     }
 
-    /** Selects a step for the user and ends automatic selection. */
+    /** Selects a step at the user's request and ends automatic selection. */
     public void select(int ordinal) {
         autoSelect = false;
         componentSteps.ifPresent(steps -> components.pick(steps.ownerOf(ordinal)));
@@ -390,7 +391,9 @@ public final class RunViewModel implements PageModel {
         }
     }
 
-    /** Resumes with an extended plan if it can be started. Progress and log are kept. */
+    /**
+     * Resumes the run with a plan that has additional steps, if that plan can be started. Progress and log are kept.
+     */
     boolean resumeWith(PreparedPlan extendedPlan) {
         boolean started = start(extendedPlan);
         if (started) {
@@ -408,8 +411,8 @@ public final class RunViewModel implements PageModel {
     }
 
     /**
-     * Shows why a lock takeover or a new plan was refused. If the Hearth instance that seemed gone is alive, that
-     * becomes the reason for the failure.
+     * Shows why a lock takeover or a new plan was refused. If the Hearth instance whose lock seemed stale turns out to
+     * be running, its lock becomes the displayed reason for the failure.
      */
     void onRefused(Problem problem) {
         liveLockHolder = Optional.of(problem).filter(refusal -> refusal.code() == ProblemCode.CLUSTER_BUSY);
@@ -471,8 +474,10 @@ public final class RunViewModel implements PageModel {
     }
 
     /** Returns the step's evidence, or an empty message if there is none. */
-    Message evidence(int ordinal) {
-        return state == null ? Message.EMPTY : state.step(ordinal).evidence().message();
+    LocalizableMessage evidence(int ordinal) {
+        return state == null
+                ? LocalizableMessage.EMPTY
+                : state.step(ordinal).evidence().message();
     }
 
     Optional<Plan> steps() {

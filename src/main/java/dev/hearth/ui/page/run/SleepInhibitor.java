@@ -3,7 +3,7 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.i18n.Texts;
-import dev.hearth.port.DesktopSession.SleepInhibition;
+import dev.hearth.port.SleepAndNotificationService.SleepInhibition;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,10 @@ public final class SleepInhibitor {
         }
     }
 
-    /** Applies the latest wanted state, so that the order in which two calls execute does not matter. */
+    /**
+     * Inhibits or allows sleep according to the most recent request, so that the order in which two background calls
+     * execute does not matter.
+     */
     private synchronized void reconcile(String reason) {
         if (inhibitWanted && inhibition.isEmpty()) {
             inhibition = desktop.inhibitSleep(reason);

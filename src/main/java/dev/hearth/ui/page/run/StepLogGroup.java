@@ -11,7 +11,7 @@ final class StepLogGroup {
     private final List<LogLine> lines = new ArrayList<>();
     private LogLine newest;
     private boolean expanded;
-    /** The number of its lines that currently have rows. */
+    /** The number of this group's lines that currently have rows. */
     private int visibleLines;
 
     StepLogGroup(LogLine first) {
@@ -40,7 +40,7 @@ final class StepLogGroup {
     /**
      * Expands or collapses the group.
      *
-     * @return the number of rows that were below it before
+     * @return the number of rows that were shown below the group's header before the call
      */
     int toggle() {
         expanded = !expanded;
@@ -58,7 +58,7 @@ final class StepLogGroup {
         return rows;
     }
 
-    /** Returns the number of rows below its own. */
+    /** Returns the number of rows shown below the group's header. */
     int visibleLineCount() {
         return visibleLines;
     }

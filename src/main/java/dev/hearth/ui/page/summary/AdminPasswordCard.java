@@ -20,7 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
-/** Hands Argo CD's initial admin password, stored on this workstation, over to the user. */
+/** Lets the user reveal Argo CD's initial admin password, which is stored on this workstation, and then delete it. */
 final class AdminPasswordCard extends CachingVBox {
     private final AdminPasswordViewModel model;
     private final String cluster;

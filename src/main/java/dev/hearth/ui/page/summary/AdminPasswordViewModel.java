@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.application.AccessCluster;
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -16,9 +16,9 @@ import javafx.beans.value.ObservableValue;
  * is revealed only on request and only while the page is visible. Used only on the FX thread.
  */
 final class AdminPasswordViewModel {
-    /** How far the handover to the user has progressed. */
+    /** The phases from storing the password on this workstation to deleting it. */
     enum Phase {
-        /** Not checked yet. */
+        /** It is not yet known whether a password is stored. */
         UNKNOWN,
         /** No password is stored on this workstation. */
         NONE,
@@ -42,13 +42,13 @@ final class AdminPasswordViewModel {
         }
     }
 
-    private final AccessCluster accessCluster;
+    private final ProvideClusterAccess accessCluster;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(State.of(Phase.UNKNOWN));
     private int generation;
 
-    AdminPasswordViewModel(AccessCluster accessCluster, Executor background, Executor ui) {
+    AdminPasswordViewModel(ProvideClusterAccess accessCluster, Executor background, Executor ui) {
         this.accessCluster = accessCluster;
         this.background = background;
         this.ui = ui;

@@ -4,8 +4,8 @@ package dev.hearth.ui.page.summary;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.cluster.StepNames;
-import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * What a run verified, read from the evidence of its final steps.
  *
- * @param ready whether the run succeeded; if not, the other components hold partial results
+ * @param ready whether the run succeeded; if not, the other fields hold partial results
  * @param server the URL of the API server at the VIP
  * @param verifications the items that the plan verifies, in plan order
  */
@@ -42,7 +42,7 @@ record BuildSummary(
     }
 
     /** A step's evidence and the time at which it was recorded. */
-    record Observation(Evidence evidence, Instant at) {}
+    record Observation(StepEvidence evidence, Instant at) {}
 
     /**
      * The result for one item.
@@ -54,7 +54,8 @@ record BuildSummary(
     static BuildSummary of(ClusterSpec spec, RunState run) {
         List<ClusterMember> members = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            Map<String, String> conditions = Stream.of(StepNames.READY, StepNames.JOIN_SERVER, StepNames.JOIN_AGENT)
+            Map<String, String> conditions = Stream.of(
+                            WellKnownStepIds.READY, WellKnownStepIds.JOIN_SERVER, WellKnownStepIds.JOIN_AGENT)
                     .map(step -> findObservation(run, StepId.of(node.name() + "/" + step)))
                     .flatMap(Optional::stream)
                     .flatMap(result -> result.evidence().find(StepFact.NodeConditions.class).stream())
@@ -82,7 +83,7 @@ record BuildSummary(
                 .flatMap(step -> step.endedAt().map(at -> new Observation(step.evidence(), at)));
     }
 
-    /** Parses evidence such as {@code Ready=True EtcdIsVoter=True} into a map by condition name. */
+    /** Returns the evidence for an item, or empty if this run did not verify the item. */
     Optional<Observation> observationOf(VerificationItem item) {
         return verifications.stream()
                 .filter(each -> each.item() == item)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param seconds how long the API server was unreachable
  */
 record LastFailoverTest(Instant at, String seconds) {
-    private static final StepId FAILOVER = StepId.of(StepNames.FAILOVER);
+    private static final StepId FAILOVER = StepId.of(WellKnownStepIds.FAILOVER);
 
     /**
      * Finds the last completed failover test, if there is one.

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.application.AccessCluster;
 import dev.hearth.application.BuildCluster;
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.application.WatchNodes;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
@@ -19,7 +19,7 @@ import dev.hearth.port.KubeconfigStore;
 import dev.hearth.support.UserFileWriter;
 import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.members.MemberWatch;
+import dev.hearth.ui.members.ClusterNodeWatch;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -49,7 +49,7 @@ public final class SummaryViewModel implements PageModel {
 
     /** The state of the merge into the user's kubeconfig. */
     enum MergeState {
-        /** Not checked yet. */
+        /** The user's kubeconfig has not been checked yet. */
         UNKNOWN,
         /** The merge is offered. */
         OFFERED,
@@ -62,8 +62,8 @@ public final class SummaryViewModel implements PageModel {
 
     private final DraftModel draft;
     private final BuildCluster buildCluster;
-    private final RunPlan runPlan;
-    private final AccessCluster accessCluster;
+    private final RunPreparedPlan runPlan;
+    private final ProvideClusterAccess accessCluster;
     private final KubeconfigStore kubeconfigs;
     private final Texts texts;
     private final Executor background;
@@ -71,7 +71,7 @@ public final class SummaryViewModel implements PageModel {
     private final ObjectProperty<Optional<BuildSummary>> summary = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<MergeState> mergeState = new SimpleObjectProperty<>(MergeState.UNKNOWN);
     private final InstantSource clock;
-    private final MemberWatch live;
+    private final ClusterNodeWatch live;
     private final AdminPasswordViewModel password;
     private final AsyncValue<Optional<LastFailoverTest>> failoverTest;
     private final AsyncValue<Path> caExport;
@@ -81,8 +81,8 @@ public final class SummaryViewModel implements PageModel {
     public SummaryViewModel(
             PageContext context,
             BuildCluster buildCluster,
-            RunPlan runPlan,
-            AccessCluster accessCluster,
+            RunPreparedPlan runPlan,
+            ProvideClusterAccess accessCluster,
             WatchNodes watchNodes,
             KubeconfigStore kubeconfigs) {
         this.buildCluster = buildCluster;
@@ -98,7 +98,7 @@ public final class SummaryViewModel implements PageModel {
         this.texts = texts;
         this.background = background;
         this.ui = ui;
-        this.live = new MemberWatch(watchNodes, background, ui, context.clock());
+        this.live = new ClusterNodeWatch(watchNodes, background, ui, context.clock());
         this.password = new AdminPasswordViewModel(accessCluster, background, ui);
         this.failoverTest = new AsyncValue<>(background, ui);
         this.caExport = new AsyncValue<>(background, ui);
@@ -114,7 +114,7 @@ public final class SummaryViewModel implements PageModel {
 
     /**
      * Clears the summary after a successful run that was not a build. Such a run verifies nothing and may have changed
-     * the cluster. Whatever still applies is reloaded when the page is entered.
+     * the cluster. Results that still apply are reloaded when the page is entered.
      */
     public void onRunEnded(PreparedPlan prepared, boolean succeeded) {
         if (succeeded && !prepared.appliesClusterPlan()) {
@@ -167,7 +167,8 @@ public final class SummaryViewModel implements PageModel {
             List<JournalEntry> entries = runPlan.history(spec.name());
             Optional<BuildSummary> result = entries.isEmpty()
                     ? Optional.empty()
-                    : LastBuildRun.find(buildCluster.plan(spec).plan(), entries).map(run -> BuildSummary.of(spec, run));
+                    : LastBuildFinder.find(buildCluster.plan(spec).plan(), entries)
+                            .map(run -> BuildSummary.of(spec, run));
             ui.execute(() -> {
                 if (result.isPresent()
                         && summary.get().isEmpty()
@@ -179,8 +180,9 @@ public final class SummaryViewModel implements PageModel {
                 }
             });
         } catch (ProblemException e) {
-            // The page says that there is no finished run. The Review page reports the cause during its dry run.
-            LOG.info("what {} proved is not told: {}", spec.name(), e.getMessage());
+            // Only log the failure. The page then says that there is no finished run, and the Review page reports the
+            // cause during its dry run.
+            LOG.info("Cannot load the last build results of {}: {}", spec.name(), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -378,7 +380,7 @@ public final class SummaryViewModel implements PageModel {
     }
 
     /** The current node states. Empty while the page is hidden and before the first response. */
-    ObservableValue<Optional<MemberWatch.State>> liveProperty() {
+    ObservableValue<Optional<ClusterNodeWatch.State>> liveProperty() {
         return live.stateProperty();
     }
 

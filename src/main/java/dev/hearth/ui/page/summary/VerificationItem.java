@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.engine.plan.StepId;
 import java.util.Locale;
 
 /** The properties that a run verifies, in build order, each with the step that checks it. */
 enum VerificationItem {
-    API(StepNames.VIP),
-    /** Replaces the previous item in a cluster without a VIP. */
-    API_AT_NODE(StepNames.API),
-    MEMBERS(StepNames.VERIFY),
-    UNSEALED(StepNames.UNSEAL_CHECK),
-    KIT(StepNames.RECOVERY_KIT_COMPLETE),
-    DNS(StepNames.DNS_TEST),
-    CERTIFICATE(StepNames.CERTIFICATE),
-    ADDRESS(StepNames.TRAEFIK_ADDRESS),
-    HTTPS(StepNames.HTTPS),
-    ARGO_CD(StepNames.ARGO_CD_UI),
-    REPOSITORY(StepNames.REPOSITORY),
-    APPLICATIONS(StepNames.AUTO_SYNC),
-    PUSH(StepNames.GIT_SYNC_CHECK);
+    API(WellKnownStepIds.VIP),
+    /** The API server responds at a server's own address. Replaces the previous item in a cluster without a VIP. */
+    API_AT_NODE(WellKnownStepIds.API),
+    MEMBERS(WellKnownStepIds.VERIFY),
+    UNSEALED(WellKnownStepIds.UNSEAL_CHECK),
+    KIT(WellKnownStepIds.RECOVERY_KIT_COMPLETE),
+    DNS(WellKnownStepIds.DNS_TEST),
+    CERTIFICATE(WellKnownStepIds.CERTIFICATE),
+    ADDRESS(WellKnownStepIds.TRAEFIK_ADDRESS),
+    HTTPS(WellKnownStepIds.HTTPS),
+    ARGO_CD(WellKnownStepIds.ARGO_CD_UI),
+    REPOSITORY(WellKnownStepIds.REPOSITORY),
+    APPLICATIONS(WellKnownStepIds.AUTO_SYNC),
+    PUSH(WellKnownStepIds.GIT_SYNC_CHECK);
 
     private final String step;
 

@@ -2,7 +2,7 @@
 package dev.hearth.ui.page.summary;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -40,15 +40,17 @@ record WebUiLinks(List<Link> links, boolean privateCa) {
 
     static WebUiLinks of(ClusterSpec spec, RunState run) {
         List<Link> links = new ArrayList<>();
-        verifiedUrl(run, StepNames.ARGO_CD_UI).ifPresent(url -> links.add(new Link("argo-cd", "", url)));
-        verifiedUrl(run, StepNames.HTTPS).ifPresent(url -> links.add(new Link("traefik", "", url + "dashboard/")));
+        verifiedUrl(run, WellKnownStepIds.ARGO_CD_UI).ifPresent(url -> links.add(new Link("argo-cd", "", url)));
+        verifiedUrl(run, WellKnownStepIds.HTTPS)
+                .ifPresent(url -> links.add(new Link("traefik", "", url + "dashboard/")));
         PlatformSpec platform = spec.platform();
-        if (platform != null && verifiedUrl(run, StepNames.ROUTES).isPresent()) {
+        if (platform != null && verifiedUrl(run, WellKnownStepIds.ROUTES).isPresent()) {
             for (ExternalServiceSpec service : platform.services()) {
                 links.add(new Link("service", service.name(), "https://" + platform.host(service.name()) + "/"));
             }
         }
-        return new WebUiLinks(links, verifiedUrl(run, StepNames.PRIVATE_CA).isPresent());
+        return new WebUiLinks(
+                links, verifiedUrl(run, WellKnownStepIds.PRIVATE_CA).isPresent());
     }
 
     /** Returns the host names as a hosts file line, for users without DNS records for them. */

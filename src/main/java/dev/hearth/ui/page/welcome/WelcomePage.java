@@ -17,9 +17,9 @@ import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.fx.IncrementalWork;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.TextMetrics;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.ImportSource;
@@ -58,7 +58,7 @@ public final class WelcomePage implements WizardPage {
     private final VBox problems = new CachingVBox(8);
     private final Button create;
     private final DialogOverlay view;
-    private final IncrementalWork incrementalBuild = new IncrementalWork();
+    private final ChunkedFxWork incrementalBuild = new ChunkedFxWork();
 
     /**
      * Creates the page.
@@ -154,7 +154,7 @@ public final class WelcomePage implements WizardPage {
         create.requestFocus();
     }
 
-    /** Builds the dialog in one event and shows it in the next. */
+    /** Builds the dialog in one FX event and shows it in the next, so that neither event blocks the UI for long. */
     private void showDialog(Supplier<ModalDialog> form) {
         incrementalBuild.restart(() -> {
             ModalDialog dialog = form.get();

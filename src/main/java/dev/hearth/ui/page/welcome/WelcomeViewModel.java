@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.welcome;
 
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -38,7 +38,7 @@ public final class WelcomeViewModel implements PageModel {
     private final PageContext context;
     private final ClusterStore clusterStore;
     private final PlanFileStore planFiles;
-    private final RunPlan runPlan;
+    private final RunPreparedPlan runPlan;
     private final Supplier<ClusterDraft> initialDraft;
     private final DesktopIntegration desktop;
     private final Runnable practiceLauncher;
@@ -60,7 +60,7 @@ public final class WelcomeViewModel implements PageModel {
             Runnable practiceLauncher,
             ClusterStore clusterStore,
             PlanFileStore planFiles,
-            RunPlan runPlan,
+            RunPreparedPlan runPlan,
             Supplier<ClusterDraft> initialDraft) {
         this.clusterStore = clusterStore;
         this.planFiles = planFiles;
@@ -97,7 +97,7 @@ public final class WelcomeViewModel implements PageModel {
      * @param stage how far its build has progressed, as far as this workstation knows
      */
     public record Opening(ClusterDraft draft, Optional<ClusterDraft> stored, BuildStage stage) {
-        /** Creates an opening for a cluster on which nothing has been done. */
+        /** Returns the request to open a new cluster, which has not been stored or built. */
         public static Opening ofNew(ClusterDraft draft) {
             return new Opening(draft, Optional.empty(), BuildStage.PLANNED);
         }
@@ -192,7 +192,7 @@ public final class WelcomeViewModel implements PageModel {
                     ? Optional.empty()
                     : UnfinishedRuns.findStart(runPlan.history(saved.name()));
         } catch (ProblemException e) {
-            LOG.info("whether {} was begun is not known: {}", saved.name(), e.getMessage());
+            LOG.info("Cannot determine whether {} has an unfinished build: {}", saved.name(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -208,7 +208,7 @@ public final class WelcomeViewModel implements PageModel {
         return unreadable.getReadOnlyProperty();
     }
 
-    /** Downgrades a problem to a warning, because it does not block anything else. */
+    /** Downgrades the problem of an unreadable cluster to a warning, because other clusters can still be opened. */
     private static Problem warning(Problem problem) {
         return Problem.warning(problem.code(), problem.args()).withDetail(problem.detail());
     }

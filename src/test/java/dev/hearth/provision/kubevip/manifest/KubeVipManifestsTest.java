@@ -26,7 +26,7 @@ class KubeVipManifestsTest {
     private static final Releases.KubeVip RELEASE = new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3");
 
     @Test
-    void matchesApprovedFile() throws IOException {
+    void outputMatchesGoldenFile() throws IOException {
         String written =
                 manifests("eth0").stream().map(KubernetesManifest::yaml).collect(Collectors.joining("---\n"));
         try (InputStream approved =
@@ -83,7 +83,7 @@ class KubeVipManifestsTest {
         assertThrows(IllegalArgumentException.class, () -> new KubeVipSettings(lease, renew, retry, 500));
     }
 
-    /** kube-vip would silently use 3000 instead. */
+    /** kube-vip would silently replace a lower value with 3000 ms. */
     @Test
     void rejectsArpIntervalBelow500Millis() {
         assertThrows(IllegalArgumentException.class, () -> new KubeVipSettings(5, 3, 1, 499));

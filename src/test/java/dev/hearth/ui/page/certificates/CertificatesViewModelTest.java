@@ -103,7 +103,9 @@ class CertificatesViewModelTest {
                         "certificates.domain FIELD_EMPTY",
                         "certificates.credential DNS_CREDENTIAL_MISSING"),
                 problems());
-        assertTrue(page.field("certificates.credential").problemProperty().get().isEmpty(), "nobody was there yet");
+        assertTrue(
+                page.field("certificates.credential").problemProperty().get().isEmpty(),
+                "an untouched field shows no problem");
         page.showProblems();
         assertEquals(
                 Optional.of(ProblemCode.DNS_CREDENTIAL_MISSING),
@@ -211,11 +213,11 @@ class CertificatesViewModelTest {
         assertTrue(draft.reportedProblemsProperty().get().stream()
                 .anyMatch(problem -> problem.field().path().equals(field)));
         type("certificates.domain", "lab.example.com");
-        assertEquals(List.of(), problems(), "it is about what stood there before");
+        assertEquals(List.of(), problems(), "the failure applied to the previous input");
     }
 
     @Test
-    void retryableFailureDoesNotBlock() {
+    void retryableTestFailureDoesNotBlockNavigation() {
         enterRoute53();
         adapters.dnsCredentialTests = (request, watcher) -> {
             throw Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of())
@@ -228,7 +230,7 @@ class CertificatesViewModelTest {
     }
 
     @Test
-    void controlPlaneScopeIgnoresButKeepsInput() {
+    void ignoresButKeepsInputWhenOnlyControlPlaneIsInstalled() {
         type("certificates.provider", "route53");
         type("certificates.domain", "home.example.com");
         type("scope", "control-plane");
@@ -242,7 +244,7 @@ class CertificatesViewModelTest {
     }
 
     @Test
-    void problemsFollowServicesAcrossAddAndRemove() {
+    void keepsProblemAtItsExternalServiceWhenEarlierRowIsRemoved() {
         page.services().add();
         page.services().add();
         page.services().row(0).name().textProperty().set("nas");
@@ -286,6 +288,6 @@ class CertificatesViewModelTest {
                 DnsProviderOption.ROUTE53
                         .minimumPermissions(page.certificates())
                         .contains("Z1"),
-                "what is no zone is not pasted into JSON");
+                "an invalid zone ID is not inserted into the JSON policy");
     }
 }

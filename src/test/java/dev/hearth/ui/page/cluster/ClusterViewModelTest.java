@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -47,16 +47,16 @@ class ClusterViewModelTest {
         assertFalse(model.refreshingProperty().getValue());
         assertEquals(StepStatus.SATISFIED, status("cluster/vip"));
         assertEquals(fake.now, model.refreshedAtProperty().getValue().orElseThrow());
-        assertEquals(1, fake.healthCheckCount, "what works is asked after a look");
+        assertEquals(1, fake.healthCheckCount, "a health check follows the dry run");
         assertEquals(List.of(Duration.ofSeconds(30)), fake.delays);
         fake.advanceTime(Duration.ofSeconds(30));
         assertEquals(2, fake.dryRunListeners.size());
-        assertEquals(1, fake.planCount, "the same plan is looked at again");
+        assertEquals(1, fake.planCount, "the next refresh reuses the plan");
         fake.completeDryRun(Map.of());
         fake.setNewestKubeVip("v99.0.0");
         model.invalidatePlan();
         model.refresh();
-        assertEquals(2, fake.planCount, "an upgrade has changed what is planned");
+        assertEquals(2, fake.planCount, "the plan is regenerated after an upgrade");
         assertEquals(
                 "v99.0.0",
                 model.statusProperty()
@@ -106,7 +106,7 @@ class ClusterViewModelTest {
         assertEquals(List.of(), fake.watchers);
         model.setHidden(true);
         model.setHidden(false);
-        assertEquals(2, fake.dryRunListeners.size(), "another page is shown");
+        assertEquals(2, fake.dryRunListeners.size(), "no refresh starts while another page is shown");
     }
 
     @Test
@@ -122,18 +122,20 @@ class ClusterViewModelTest {
         assertEquals(
                 2,
                 model.healthProperty().getValue().orElseThrow().healthyMembers(),
-                "whatever a look that asked before has counted");
+                "the live node state overrides the earlier health check");
         assertEquals(
                 Set.of("node2"), model.healthProperty().getValue().orElseThrow().notReadyNodes());
         assertEquals(
                 fake.ordinal("node2/join-server"),
                 model.selectedProperty().get(),
-                "it is shown to whoever has not chosen a step");
-        assertEquals(2, fake.dryRunListeners.size(), "and it is looked at what came of it");
-        assertTrue(model.refreshingProperty().getValue(), "which is said at once");
+                "the failed step is selected if the user has selected none");
+        assertEquals(2, fake.dryRunListeners.size(), "the node failure triggers a refresh");
+        assertTrue(model.refreshingProperty().getValue(), "the refresh is shown immediately");
         fake.completeDryRun(Map.of());
         assertEquals(
-                StepStatus.FAILED, status("node2/join-server"), "the API knows better than a look that asked before");
+                StepStatus.FAILED,
+                status("node2/join-server"),
+                "the live node state overrides a dry run that probed earlier");
         fake.reportNodes("True", "True", "True");
         assertEquals(StepStatus.SATISFIED, status("node2/join-server"));
         assertEquals(List.of(), problems());
@@ -147,7 +149,7 @@ class ClusterViewModelTest {
         model.onEnter();
         fake.reportNodes("True", "True", "True");
         fake.reportNodes("True", "Unknown", "True");
-        assertEquals(List.of(), fake.savedHealthChecks, "no look has ended");
+        assertEquals(List.of(), fake.savedHealthChecks, "nothing is saved before a refresh has finished");
         fake.reportNodes("True", "True", "True");
         fake.completeDryRun(Map.of());
         assertEquals(List.of(new LastHealthCheck(fake.now, ClusterHealth.Level.HEALTHY, 3, 3)), fake.savedHealthChecks);
@@ -172,7 +174,7 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void resetsSkippedStepWhenCauseIsResolved() {
+    void showsSkippedStepAsWaitingOnceItsDependencySucceeds() {
         model.onEnter();
         Problem missing =
                 Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
@@ -184,7 +186,8 @@ class ClusterViewModelTest {
         fake.advanceTime(Duration.ofSeconds(30));
         fake.emit(new RunEvent.RunStarted(fake.prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, fake.stepIds()));
         fake.emit(new RunEvent.StepProbing(StepId.of("node1/connect")));
-        fake.emit(new RunEvent.StepSatisfied(StepId.of("node1/connect"), Evidence.of(Message.verbatim("ssh"))));
+        fake.emit(new RunEvent.StepSatisfied(
+                StepId.of("node1/connect"), StepEvidence.of(LocalizableMessage.verbatim("ssh"))));
         assertEquals(StepStatus.WAITING, status("node1/config"));
         assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
@@ -218,7 +221,7 @@ class ClusterViewModelTest {
                 new RunEvent.StepUnknown(StepId.of("node2/install"), "token", List.of())));
         assertEquals(List.of(), problems());
         assertEquals(
-                List.of(new SecretPrompt(PageId.NODES, FieldPath.of("ssh.password"), List.of("node1"))),
+                List.of(new MissingSecretsPrompt(PageId.NODES, FieldPath.of("ssh.password"), List.of("node1"))),
                 model.secretPromptsProperty().getValue());
         assertEquals(
                 List.of(StepStatus.WAITING, StepStatus.WAITING, StepStatus.WAITING),
@@ -237,11 +240,11 @@ class ClusterViewModelTest {
         assertEquals(
                 List.of(StepStatus.SATISFIED, StepStatus.SATISFIED),
                 List.of(status("cluster/vip"), status("node1/ready")),
-                "the API tells that much");
+                "the API server alone confirms these steps");
         assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
 
-    /** Retrying every 30 seconds would lock the account (pam_faillock). */
+    /** Retrying a wrong password every 30 seconds would lock the account (pam_faillock). */
     @Test
     void retriesWrongPasswordOnlyOnManualRefresh() {
         model.onEnter();
@@ -257,19 +260,22 @@ class ClusterViewModelTest {
                 FakeMonitoredCluster.failed("node3/connect", authFailed)));
         assertEquals(List.of(ProblemCode.SUDO_PASSWORD_WRONG, ProblemCode.SSH_AUTH_FAILED), problems());
         assertEquals(
-                List.of(new SecretPrompt(PageId.NODES, FieldPath.of("ssh.sudo-password"), List.of("node2"))),
+                List.of(new MissingSecretsPrompt(PageId.NODES, FieldPath.of("ssh.sudo-password"), List.of("node2"))),
                 model.secretPromptsProperty().getValue());
         fake.advanceTime(Duration.ofSeconds(30));
         assertEquals(List.of(false, false), fake.hosts.attendedCalls);
         model.refreshManually();
-        assertEquals(3, fake.dryRunListeners.size(), "the one that went on tried nothing");
+        assertEquals(
+                3,
+                fake.dryRunListeners.size(),
+                "a manual refresh replaces the automatic one, which retried no password");
         model.onLeave();
         assertEquals(List.of(false, false, true, true), fake.hosts.attendedCalls);
     }
 
     /** If no node could be probed, cluster detection finds no cluster. That is not a real failure. */
     @Test
-    void ignoresDependentFailureUnlessOneNodeWasProbed() {
+    void ignoresClusterNotFoundWhileNoNodeCanBeProbed() {
         model.onEnter();
         Problem missing = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11"));
         Map<String, RunEvent> results = new java.util.HashMap<>(Map.of(
@@ -294,13 +300,16 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void listsDrift() {
+    void listsPendingChangesWhenClusterHasDrifted() {
         model.onEnter();
         fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
         assertEquals(1, model.dryRunProperty().getValue().count());
         assertFalse(model.statusProperty().getValue().orElseThrow().isInSync());
         fake.advanceTime(Duration.ofSeconds(30));
-        assertEquals(1, model.dryRunProperty().getValue().count(), "until the next look has ended");
+        assertEquals(
+                1,
+                model.dryRunProperty().getValue().count(),
+                "the drift stays listed until the next refresh has finished");
         fake.completeDryRun(Map.of());
         assertEquals(0, model.dryRunProperty().getValue().count());
     }

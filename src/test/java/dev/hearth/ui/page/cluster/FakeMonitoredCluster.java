@@ -22,9 +22,9 @@ import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.JournalStore;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.bootstrap.ForwardingAdapters;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -35,12 +35,12 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -83,7 +83,7 @@ final class FakeMonitoredCluster {
             "home.example.com",
             new CertificateSource.PrivateCa(),
             new GitTarget.None(),
-            new RecoverySpec("/home/me/homelab.kit.age", "USB stick", null),
+            new RecoveryKitSpec("/home/me/homelab.kit.age", "USB stick", null),
             List.of(),
             false);
     PreparedPlan prepared;
@@ -95,7 +95,7 @@ final class FakeMonitoredCluster {
     final List<Consumer<NodeWatch.Snapshot>> watchers = new ArrayList<>();
     final List<Duration> delays = new ArrayList<>();
     final List<Runnable> scheduled = new ArrayList<>();
-    /** The operations that were called, with their arguments. */
+    /** The maintenance operations that were called, with their arguments. */
     final List<String> calls = new ArrayList<>();
     /** The health checks saved for the cluster list. */
     final List<LastHealthCheck> savedHealthChecks = new ArrayList<>();
@@ -129,7 +129,7 @@ final class FakeMonitoredCluster {
     /**
      * Creates the cluster.
      *
-     * @param platform the plan's platform, or null for the control plane only
+     * @param platform the platform components to plan, or null for the control plane only
      */
     FakeMonitoredCluster(int servers, @Nullable PlatformSpec platform) {
         prepared = new ScriptedRun(servers).prepared;
@@ -200,7 +200,7 @@ final class FakeMonitoredCluster {
                     }
 
                     @Override
-                    public RunPlan runPlan() {
+                    public RunPreparedPlan runPlan() {
                         return new ScriptedRunPlan(adapters) {
                             @Override
                             public ActiveRun start(
@@ -261,7 +261,7 @@ final class FakeMonitoredCluster {
 
                             @Override
                             public PreparedPlan plan(
-                                    ClusterSpec spec, NodeSpec node, AcceptedRisks risks, Optional<Path> file)
+                                    ClusterSpec spec, NodeSpec node, AcceptedRemovalRisks risks, Optional<Path> file)
                                     throws ProblemException {
                                 return recordCall("removeNode " + node.name() + " " + risks + " " + file);
                             }
@@ -423,7 +423,8 @@ final class FakeMonitoredCluster {
         for (StepId id : stepIds()) {
             emit(new RunEvent.StepProbing(id));
             emit(overrides.getOrDefault(
-                    id.value(), new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned")))));
+                    id.value(),
+                    new RunEvent.StepSatisfied(id, StepEvidence.of(LocalizableMessage.verbatim("as planned")))));
         }
         emit(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(4)));
     }
@@ -443,7 +444,7 @@ final class FakeMonitoredCluster {
     static RunEvent drifted(String id, String node) {
         return new RunEvent.StepWouldAct(
                 StepId.of(id),
-                Message.verbatim("other"),
+                LocalizableMessage.verbatim("other"),
                 List.of(new PlannedChange(PlannedChange.Verb.WRITE, "/etc/rancher/k3s/config.yaml", node)),
                 true);
     }

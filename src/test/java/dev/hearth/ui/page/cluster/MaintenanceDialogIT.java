@@ -67,7 +67,7 @@ class MaintenanceDialogIT {
     }
 
     @Test
-    void offersClusterResetForCurrentState() {
+    void offersEtcdResetWhenLiveDataIsSelectedInsteadOfSnapshot() {
         takeScreenshot(
                 "cluster-restore-now",
                 OperationType.RESTORE,

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
@@ -53,13 +53,13 @@ class MaintenanceViewModelIT {
     }
 
     @Test
-    void removalRequiresNameAndAcceptedToleranceLoss() {
+    void removalRequiresNodeNameAndAcceptanceOfLowerFaultTolerance() {
         openCluster(3);
         model.openConfirmation(OperationType.REMOVAL);
         assertFalse(isReady());
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
-        assertFalse(isReady(), "one of three may fail, none of two");
+        assertFalse(isReady(), "three servers tolerate one failure, but two tolerate none");
         assertEquals(
                 List.of(1, 0),
                 List.of(
@@ -70,7 +70,8 @@ class MaintenanceViewModelIT {
         assertFalse(isReady());
         model.confirmationTextProperty().set("node3");
         model.confirm();
-        assertEquals(List.of("removeNode node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(
+                List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), fake.calls);
         assertEquals(
                 List.of(OperationType.REMOVAL),
                 started.stream().map(PreparedPlan::operation).toList());
@@ -86,7 +87,7 @@ class MaintenanceViewModelIT {
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
         assertTrue(isReady());
-        assertTrue(model.isSelectedNodeOffline(), "what is said of one that comes back");
+        assertTrue(model.isSelectedNodeOffline(), "the warning about an offline node applies");
         model.selectionProperty().set("node2");
         assertFalse(model.isSelectedNodeOffline());
         model.confirmationTextProperty().set("node2");
@@ -106,12 +107,12 @@ class MaintenanceViewModelIT {
             assertEquals(
                     removed.equals("node4") ? 1 : 0,
                     model.remainingTolerance(quorum.after(), removed),
-                    "a healthy one that leaves makes nothing stronger");
+                    "removing a healthy server does not increase the fault tolerance");
         }
     }
 
     @Test
-    void acceptsVolumeLossPerNode() {
+    void requiresSeparateVolumeLossAcceptanceForEachNode() {
         openCluster(4);
         fake.volumes = List.of(new LocalVolume(
                 "pvc-1", "apps/data", "5Gi", "/var/lib/rancher/k3s/storage/pvc-1", List.of("apps/db-0")));
@@ -120,15 +121,16 @@ class MaintenanceViewModelIT {
         model.confirmationTextProperty().set("node3");
         assertEquals(
                 Optional.of(fake.volumes), model.volumesProperty().getValue().value());
-        assertFalse(isReady(), "four bear no more than three, but the volumes are there alone");
+        assertFalse(isReady(), "the fault tolerance is unchanged, but the volumes exist only on this node");
         model.volumeLossAcceptedProperty().set(true);
         assertTrue(isReady());
         model.selectionProperty().set("node2");
         model.confirmationTextProperty().set("node2");
-        assertFalse(isReady(), "it was said of node3");
+        assertFalse(isReady(), "the acceptance applied only to node3");
         model.volumeLossAcceptedProperty().set(true);
         model.confirm();
-        assertEquals(List.of("removeNode node2 " + new AcceptedRisks(false, true) + " Optional.empty"), fake.calls);
+        assertEquals(
+                List.of("removeNode node2 " + new AcceptedRemovalRisks(false, true) + " Optional.empty"), fake.calls);
     }
 
     @Test
@@ -141,7 +143,7 @@ class MaintenanceViewModelIT {
         assertEquals(fake.failure, model.volumesProperty().getValue().problem());
         fake.failure = Optional.empty();
         model.confirm();
-        assertEquals(List.of("removeNode node3 " + AcceptedRisks.NONE + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + AcceptedRemovalRisks.NONE + " Optional.empty"), fake.calls);
     }
 
     @Test
@@ -170,7 +172,7 @@ class MaintenanceViewModelIT {
         model.confirm();
         assertEquals(List.of("uninstall"), fake.calls);
         model.openConfirmation(OperationType.UNINSTALL);
-        assertEquals("", model.confirmationTextProperty().get(), "what was typed once is not kept");
+        assertEquals("", model.confirmationTextProperty().get(), "the typed confirmation is cleared");
     }
 
     @Test
@@ -260,7 +262,7 @@ class MaintenanceViewModelIT {
         assertEquals(
                 List.of(OperationType.RESTORE),
                 started.stream().map(PreparedPlan::operation).toList());
-        assertEquals(Optional.empty(), model.selectedSnapshot(), "what was chosen once is not kept");
+        assertEquals(Optional.empty(), model.selectedSnapshot(), "the snapshot selection is cleared");
     }
 
     @Test
@@ -335,8 +337,8 @@ class MaintenanceViewModelIT {
     }
 
     /**
-     * An automatic refresh marks connections as unattended, so a password that was corrected on the machine would not
-     * be retried.
+     * An automatic refresh switches SSH connections to non-interactive mode, in which a rejected password is not
+     * retried even if it has since been corrected on the machine.
      */
     @Test
     void pausesAutoRefreshWhileDialogIsOpen() {
@@ -376,7 +378,7 @@ class MaintenanceViewModelIT {
                         Problem.blocking(
                                 ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.11", "user", "hearth")))));
         model.openConfirmation(OperationType.DRILL);
-        assertEquals(List.of(), blockers(), "the right one may be lost");
+        assertEquals(List.of(), blockers(), "a wrong password does not block, because the correct one may be lost");
     }
 
     @Test
@@ -396,7 +398,7 @@ class MaintenanceViewModelIT {
         assertEquals(
                 List.of(OperationType.REPAIR),
                 started.stream().map(PreparedPlan::operation).toList(),
-                "it may have been mended meanwhile");
+                "a retry is allowed, because the cause may have been fixed");
     }
 
     @Test
@@ -436,7 +438,8 @@ class MaintenanceViewModelIT {
         background.forEach(Runnable::run);
         assertEquals(List.of(), started);
         last.run();
-        assertEquals(List.of("removeNode node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(
+                List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), fake.calls);
         assertEquals(1, started.size());
     }
 }

@@ -56,7 +56,7 @@ class ReplicaSuggestionsViewModelTest {
         assertEquals(
                 List.of(POSTGRES, VOLUMES, ARGOCD),
                 model.stateProperty().getValue().suggestions());
-        assertEquals(List.of(), fake.calls, "looking changes nothing");
+        assertEquals(List.of(), fake.calls, "loading the suggestions changes nothing");
         model.push(POSTGRES);
         assertEquals(Optional.of("abc1234"), model.stateProperty().getValue().pushed());
         model.decline(VOLUMES);
@@ -72,7 +72,7 @@ class ReplicaSuggestionsViewModelTest {
         model.onPlanChanged(() -> shown.add(fake.draft.get().platform().highAvailability()));
         model.push(ARGOCD);
         assertEquals(List.of("yes"), shown);
-        assertEquals(List.of(), fake.calls, "the run does it");
+        assertEquals(List.of(), fake.calls, "nothing is pushed, because a run applies the change");
         assertEquals(
                 List.of(POSTGRES, VOLUMES), model.stateProperty().getValue().suggestions());
     }

@@ -242,7 +242,7 @@ class GitViewModelIT {
     }
 
     @Test
-    void blocksOnForeignContentUntilDedicatedBranchIsChosen() {
+    void blocksOnUnrelatedContentUntilDedicatedBranchIsChosen() {
         adapters.git.push("main", Map.of("src/Main.java", ""));
         enterSshRepository();
         page.toggleConnectionTest();
@@ -283,7 +283,7 @@ class GitViewModelIT {
                         .ownership(draft.get().name()));
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
         draft.edit(it -> it.withName("another"));
-        assertEquals(List.of(), problems(), "it is that cluster");
+        assertEquals(List.of(), problems(), "the branch was written for the cluster with this name");
     }
 
     @Test
@@ -298,7 +298,7 @@ class GitViewModelIT {
     }
 
     @Test
-    void reportsForeignFolderAtLocationField() {
+    void reportsFolderWithUnrelatedContentAtLocationField() {
         adapters.git.push("main", Map.of("letters.txt", ""));
         type("git.kind", "folder");
         type("git.place", "~/letters");
@@ -335,14 +335,14 @@ class GitViewModelIT {
     }
 
     @Test
-    void nextTestsUntestedRemoteAndAdvances() {
+    void nextButtonRunsConnectionTestFirstAndThenAdvances() {
         List<String> navigations = new ArrayList<>();
         page.onReady(() -> navigations.add("next"));
-        assertTrue(page.onPrimaryAction(), "no repository");
+        assertTrue(page.onPrimaryAction(), "no test is needed without a repository");
         type("git.kind", "folder");
         type("git.place", "~/home-cluster");
         assertTrue(page.onPrimaryAction());
-        assertEquals(List.of(), adapters.git.opened, "a test would make the folder");
+        assertEquals(List.of(), adapters.git.opened, "a local folder is not tested, because the test would create it");
         adapters.hosts.forgetKeys();
         enterSshRepository();
         assertEquals("Test and co_ntinue", page.primaryText().getValue());
@@ -365,9 +365,9 @@ class GitViewModelIT {
                 .accept(true);
         assertEquals(List.of("next"), navigations);
         assertEquals("", page.primaryText().getValue());
-        assertTrue(page.onPrimaryAction(), "it was tested");
+        assertTrue(page.onPrimaryAction(), "a tested repository is not tested again");
         page.toggleConnectionTest();
-        assertEquals(List.of("next"), navigations, "who only tests stays");
+        assertEquals(List.of("next"), navigations, "the test button does not advance the wizard");
         type("git.branch", "other");
         adapters.git.readOnly = true;
         assertFalse(page.onPrimaryAction());
@@ -392,7 +392,7 @@ class GitViewModelIT {
                 .accept(true);
         assertEquals(Phase.SUCCEEDED, phase());
         assertEquals(List.of(), navigations);
-        assertFalse(page.onPrimaryAction(), "what stands there now was not tested");
+        assertFalse(page.onPrimaryAction(), "the current input has not been tested");
         assertEquals(List.of("next"), navigations);
     }
 
@@ -419,7 +419,8 @@ class GitViewModelIT {
                 page.connectionTest().publicKeyProperty().get());
         assertEquals(Phase.NOT_RUN, phase());
         type("git.key", "~/.ssh/other");
-        assertEquals("", page.connectionTest().publicKeyProperty().get(), "another key is another line");
+        assertEquals(
+                "", page.connectionTest().publicKeyProperty().get(), "changing the key file clears the public key");
     }
 
     @ParameterizedTest
@@ -430,7 +431,7 @@ class GitViewModelIT {
         "git@nas.home.arpa:srv/home.git, ''",
     })
     void findsDeployKeyPageOfKnownHosts(String repositoryUrl, String page) {
-        assertEquals(page, DeployKeyPages.findUrl(repositoryUrl).orElse(""));
+        assertEquals(page, DeployKeySettingsUrls.findUrl(repositoryUrl).orElse(""));
     }
 
     @Test
@@ -439,7 +440,9 @@ class GitViewModelIT {
         draft.edit(current -> current.withNodes(current.nodes().subList(0, 2)));
         assertFalse(page.offersHighAvailability().getValue());
         type("argo-cd.high-availability", "yes");
-        assertTrue(page.offersHighAvailability().getValue(), "it can be taken back");
+        assertTrue(
+                page.offersHighAvailability().getValue(),
+                "an enabled option stays visible so that it can be turned off");
         assertEquals(List.of("argo-cd.high-availability HIGH_AVAILABILITY_NODES"), problems());
     }
 

@@ -40,7 +40,7 @@ class RepositoryCardIT {
         Fx.run(() -> ((TextField) scene.lookup("#git-place"))
                 .replaceSelection("https://oauth2:canary@git.home/ann/home.git"));
         Fx.await(
-                "the address alone",
+                "the field contains the URL without credentials",
                 () -> Fx.get(() -> draft.get().platform().git())
                         .equals(new ClusterDraft.Git("https", "https://git.home/ann/home.git", "", "", "oauth2")));
         assertEquals("canary", Fx.get(() -> ((TextField) scene.lookup("#git-token")).getText()));

@@ -47,7 +47,7 @@ class RouterInstructionsTest {
                         router == RouterType.OPENWRT
                                 ? "# node3, 192.168.1.13: MAC address unknown"
                                 : "MAC address of node3"),
-                "nobody saw it: " + text);
+                "the MAC address of node3 is unknown: " + text);
     }
 
     @Test

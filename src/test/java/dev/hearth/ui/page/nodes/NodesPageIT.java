@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class NodesPageIT {
     @Test
-    void findingsDoNotShiftEditorAndAreCountedOnce() {
+    void preflightResultsDoNotMoveEditorOrDuplicateCheckCount() {
         Stage stage = show(Screenshots.WIDTH);
         double before = editorLeftEdge(stage);
         runChecks(stage);

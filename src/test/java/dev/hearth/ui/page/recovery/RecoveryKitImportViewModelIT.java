@@ -19,7 +19,7 @@ import dev.hearth.port.ClusterStore;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
-import dev.hearth.ui.clusterimport.ClusterImport.Imported;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow.Imported;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.testing.IdleHomelab;
 import dev.hearth.ui.testing.OnDemandHosts;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RecoveryKitImportViewModelIT {
     private static final ClusterDraft DRAFT =
             UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
-    /** A low work factor, so that each kit does not take a second to decrypt. */
+    /** A low scrypt work factor, so that each kit does not take a second to decrypt. */
     private static final int WORK_FACTOR = 10;
 
     private static final String PASSPHRASE = "lantern-orbit-mussel-thirteen";
@@ -135,7 +135,7 @@ class RecoveryKitImportViewModelIT {
     }
 
     @Test
-    void usesOpenedKitWhenPlannedPathHasNone() throws Exception {
+    void usesOpenedKitFileWhenNoKitExistsAtPathInPlan() throws Exception {
         Path old = home.resolve("old.kit.age");
         ClusterDraft draft = UiSamples.draft()
                 .withPlatform(ClusterDraft.Platform.empty()
@@ -201,6 +201,6 @@ class RecoveryKitImportViewModelIT {
         assertEquals(
                 Optional.empty(),
                 model.lookupProperty().getValue().problem(),
-                "what was said was said of what stood there before");
+                "the problem is cleared, because it applied to the previous input");
     }
 }

@@ -70,13 +70,15 @@ class RecoveryViewModelIT {
     }
 
     @Test
-    void warnsWhenCopyLocationIsMissing() {
+    void warnsWhenKitBackupLocationIsMissing() {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         type("recovery.kept-at", " ");
         assertEquals(List.of("recovery.kept-at KIT_KEPT_NOWHERE"), problems());
         assertFalse(page.problems().getValue().getFirst().isBlocking());
-        assertTrue(page.field("recovery.kept-at").problemProperty().get().isEmpty(), "nobody has been there yet");
+        assertTrue(
+                page.field("recovery.kept-at").problemProperty().get().isEmpty(),
+                "an untouched field shows no problem");
         page.showProblems();
         assertEquals(
                 Optional.of(ProblemCode.KIT_KEPT_NOWHERE),
@@ -86,7 +88,7 @@ class RecoveryViewModelIT {
         assertTrue(page.field("recovery.kept-at").problemProperty().get().isEmpty());
         type("recovery.kept-at", "");
         draft.edit(current -> current.withPlatform(current.platform().withScope("control-plane")));
-        assertEquals(List.of(), problems(), "the control plane alone has no kit");
+        assertEquals(List.of(), problems(), "a control-plane-only cluster has no recovery kit");
     }
 
     @Test
@@ -94,7 +96,8 @@ class RecoveryViewModelIT {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", "lantern");
         assertTrue(
-                page.field("recovery.repeat").problemProperty().get().isEmpty(), "while it is typed nothing is said");
+                page.field("recovery.repeat").problemProperty().get().isEmpty(),
+                "no mismatch is shown while the user types");
         page.field("recovery.repeat").markTouched();
         assertEquals(
                 Optional.of(ProblemCode.PASSPHRASE_DIFFERS),
@@ -119,7 +122,7 @@ class RecoveryViewModelIT {
     }
 
     @Test
-    void requiresPassphraseOfRestoreKit() {
+    void requiresPassphraseOfKitToRestoreFrom() {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         type("recovery.restore", "/mnt/stick/old.kit.age");
@@ -130,7 +133,7 @@ class RecoveryViewModelIT {
     }
 
     @Test
-    void existingClusterDoesNotNeedRestoreKit() {
+    void builtClusterNoLongerNeedsKitItWasRestoredFrom() {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         type("recovery.restore", "/mnt/stick/old.kit.age");
@@ -142,9 +145,9 @@ class RecoveryViewModelIT {
         assertEquals(List.of(), draft.reportedProblemsProperty().get());
         page.reset();
         page.onEnter();
-        assertTrue(problems().containsAll(expected), "another cluster");
+        assertTrue(problems().containsAll(expected), "the kit is required again for another cluster");
         finishRun(RunEvent.Outcome.FAILED);
-        assertTrue(problems().containsAll(expected), "it does not stand yet");
+        assertTrue(problems().containsAll(expected), "the kit is still required after a failed build");
         finishRun(RunEvent.Outcome.READY);
         assertTrue(problems().stream().noneMatch(expected::contains));
     }
@@ -167,19 +170,19 @@ class RecoveryViewModelIT {
         assertEquals(ExistingKitCheck.Phase.LOCKED, existingKitPhase());
         type("recovery.passphrase", "another-orbit-mussel-thirteen");
         type("recovery.repeat", "another-orbit-mussel-thirteen");
-        assertEquals(0, adapters.recoveryKits.openCount, "not while somebody types");
+        assertEquals(0, adapters.recoveryKits.openCount, "the kit is not decrypted while the user types");
         page.field("recovery.passphrase").markTouched();
         assertEquals(List.of("recovery.passphrase KIT_PASSPHRASE_WRONG"), problems());
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
-        assertEquals(List.of(), problems(), "what was said was of another passphrase");
+        assertEquals(List.of(), problems(), "the problem applied to the previous passphrase");
         page.field("recovery.passphrase").markTouched();
         assertEquals(ExistingKitCheck.Phase.OPEN, existingKitPhase());
         assertEquals(
                 List.of("sealing-keys.yaml", "server-token"),
                 List.copyOf(page.existingKitProperty().getValue().files()));
         page.field("recovery.passphrase").markTouched();
-        assertEquals(2, adapters.recoveryKits.openCount, "the same is not opened again");
+        assertEquals(2, adapters.recoveryKits.openCount, "the kit is not decrypted again for the same input");
     }
 
     @Test
@@ -197,7 +200,7 @@ class RecoveryViewModelIT {
     }
 
     @Test
-    void checksRestoreKitFileAndPassphrase() {
+    void checksFileAndPassphraseOfKitToRestoreFrom() {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         type("recovery.restore", "/mnt/stick/old.kit.age");

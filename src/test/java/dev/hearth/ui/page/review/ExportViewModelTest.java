@@ -69,7 +69,10 @@ class ExportViewModelTest {
                 Optional.of(Files.readAllLines(file)),
                 model.scriptProperty().getValue().value());
         draft.edit(current -> current.withName("other"));
-        assertEquals(Optional.empty(), model.scriptProperty().getValue().value(), "it was of another plan");
+        assertEquals(
+                Optional.empty(),
+                model.scriptProperty().getValue().value(),
+                "the preview is discarded, because it belonged to the previous plan");
         draft.edit(current -> current.withName(""));
         model.showScript();
         assertFalse(model.scriptProperty().getValue().loading());

@@ -12,7 +12,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Route53;
 import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
@@ -34,7 +34,7 @@ class PlatformSummaryTest {
                                 .spec())
                 .orElseThrow();
         return new PlatformSummary(texts)
-                .rows(spec, existingCertificate.map(Message::verbatim)).stream()
+                .rows(spec, existingCertificate.map(LocalizableMessage::verbatim)).stream()
                         .filter(row -> row.key().equals(key))
                         .map(PlatformSummary.Row::text)
                         .findFirst()
@@ -118,7 +118,7 @@ class PlatformSummaryTest {
     }
 
     @Test
-    void reportsRecoveryKitWithoutCopyLocation() {
+    void reportsRecoveryKitWithoutBackupLocation() {
         String file = "/mnt/stick/home.kit.age";
         assertEquals(
                 texts.get("review.kit.nowhere", Map.of("file", file)),

@@ -50,7 +50,7 @@ class ResumeBuildReviewIT {
         String buttonText = review().primaryText().getValue().replace("_", "");
         assertTrue(buttonText.matches("Continue: [0-9]+ changes left"), buttonText);
         finishBuild();
-        assertEquals("Continue", review().primaryText().getValue().replace("_", ""), "nothing is left");
+        assertEquals("Continue", review().primaryText().getValue().replace("_", ""), "no changes are left");
     }
 
     @Test
@@ -60,13 +60,13 @@ class ResumeBuildReviewIT {
                 adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE);
         assertTrue(requiresPreflight());
         runInterruptedBuild();
-        assertFalse(requiresPreflight(), "two of the machines have no k3s yet, and are those that were checked");
+        assertFalse(requiresPreflight(), "two machines have no k3s yet, but they are the ones that were checked");
         assertEquals(
                 findings,
                 adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE),
-                "whoever checks them all the same finds nothing else");
+                "running the checks anyway gives the same findings");
         replaceLastNode();
-        assertTrue(requiresPreflight(), "another machine has its name");
+        assertTrue(requiresPreflight(), "a different machine now has the node's name");
         draft.set(initialDraft);
         finishBuild();
         assertFalse(requiresPreflight());

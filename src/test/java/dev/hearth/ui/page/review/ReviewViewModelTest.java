@@ -37,7 +37,7 @@ class ReviewViewModelTest {
                     draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @Test
-    void possibleRebootBlocksBuildDuringDryRun() {
+    void requiresRebootConsentUntilDryRunRulesOutReboot() {
         List<Runnable> background = new ArrayList<>();
         ReviewViewModel slow = new ViewModelFactory(adapters)
                 .review(new PageContext(
@@ -55,7 +55,7 @@ class ReviewViewModelTest {
         while (!background.isEmpty()) {
             background.removeFirst().run();
         }
-        assertEquals(List.of(), slow.nodesToReboot(), "it was right already");
+        assertEquals(List.of(), slow.nodesToReboot(), "the node turned out to need no reboot");
     }
 
     @Test
@@ -81,7 +81,9 @@ class ReviewViewModelTest {
             review.filterProperty().set(new ChangeFilter("node3", "", ""));
             invalidation.run();
             assertEquals("", review.summary().getValue());
-            assertTrue(review.filterProperty().get().matchesAll(), "the next plan may know no such node");
+            assertTrue(
+                    review.filterProperty().get().matchesAll(),
+                    "the filter is cleared, because the next plan may not contain that node");
         }
     }
 

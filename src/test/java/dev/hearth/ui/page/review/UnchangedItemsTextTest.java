@@ -20,7 +20,7 @@ class UnchangedItemsTextTest {
         "node9/old.vip,files restart firewall desktop",
         "node2/old.vip,files restart desktop"
     })
-    void omitsItemsThatRemediationChanges(String remediation, String lines) {
+    void omitsStatementsContradictedBySelectedRemediation(String remediation, String lines) {
         ClusterSpec spec = ClusterDraftValidator.validate(
                         UiSamples.draft().withDecisions(new PreflightDecisions(Set.of(), Set.of(remediation))))
                 .spec();

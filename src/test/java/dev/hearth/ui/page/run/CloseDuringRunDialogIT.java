@@ -43,7 +43,11 @@ class CloseDuringRunDialogIT {
             for (Locale language : List.of(Locale.ENGLISH, Locale.GERMAN)) {
                 Alert alert = Fx.get(() -> {
                     RunViewModel running = new ViewModelFactory(scenario.adapters())
-                            .run(scenario.draft, Texts.forLocale(language), scenario::now, new FrameBatchRelay());
+                            .run(
+                                    scenario.draft,
+                                    Texts.forLocale(language),
+                                    scenario::now,
+                                    new PerFrameBatchDispatcher());
                     scenario.draft.preparedProperty().set(Optional.of(scenario.prepared.withOperation(operation)));
                     running.onEnter();
                     return new CloseDuringRunDialog(running).show(stage, () -> {});
@@ -55,12 +59,12 @@ class CloseDuringRunDialogIT {
                         distinctTexts.add(alert.getHeaderText())
                                 && distinctTexts.add(alert.getContentText())
                                 && distinctTexts.add(keep.getText()),
-                        operation + " has words of its own");
+                        operation + " has its own text");
                 assertTrue(keep.isDefaultButton());
                 assertEquals(
                         alert.getContentText(),
                         inlineStopQuestion(stage, operation, Texts.forLocale(language)),
-                        "stopping alone leaves the same behind");
+                        "the stop confirmation describes the same consequences as the close dialog");
                 Fx.run(keep::fire);
             }
         }
@@ -70,7 +74,7 @@ class CloseDuringRunDialogIT {
     private String inlineStopQuestion(Stage stage, OperationType operation, Texts language) {
         RunHeader header = Fx.get(() -> {
             RunViewModel running = new ViewModelFactory(scenario.adapters())
-                    .run(scenario.draft, language, scenario::now, new FrameBatchRelay());
+                    .run(scenario.draft, language, scenario::now, new PerFrameBatchDispatcher());
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared.withOperation(operation)));
             running.onEnter();
             RunHeader shown = new RunHeader(
@@ -97,7 +101,7 @@ class CloseDuringRunDialogIT {
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(), 640, 400));
         List<String> closed = new ArrayList<>();
         RunViewModel model = Fx.get(() -> new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, texts, scenario::now, new FrameBatchRelay()));
+                .run(scenario.draft, texts, scenario::now, new PerFrameBatchDispatcher()));
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         Alert alert = Fx.get(() -> {
             model.onEnter();
@@ -105,7 +109,7 @@ class CloseDuringRunDialogIT {
         });
         Screenshots.takeInBothThemes(alert.getDialogPane().getScene().getWindow(), "closing-question", theme -> {});
         KeyboardDriver.pressChord(KeyCode.ESCAPE);
-        Fx.await("the question is gone", () -> !alert.isShowing());
+        Fx.await("the dialog is closed", () -> !alert.isShowing());
         assertTrue(model.isRunning());
         assertEquals(List.of(), closed);
         Fx.run(stage::close);
@@ -116,7 +120,7 @@ class CloseDuringRunDialogIT {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         RunViewModel model = Fx.get(() -> {
             RunViewModel running = new ViewModelFactory(scenario.adapters())
-                    .run(scenario.draft, texts, scenario::now, new FrameBatchRelay());
+                    .run(scenario.draft, texts, scenario::now, new PerFrameBatchDispatcher());
             running.onEnter();
             return running;
         });
@@ -127,7 +131,7 @@ class CloseDuringRunDialogIT {
         assertEquals(
                 texts.get("run.close.open"),
                 answer(dialog, 2, () -> closed.add("second")),
-                "nothing new is built any more");
+                "the dialog does not offer to keep building once the run is stopping");
         scenario.end(RunEvent.Outcome.CANCELLED);
         Fx.await("the run has ended", () -> !model.isRunning());
         assertEquals(List.of(), Fx.get(() -> List.copyOf(closed)));
@@ -137,7 +141,10 @@ class CloseDuringRunDialogIT {
         answer(dialog, 1, () -> closed.add("fourth"));
         scenario.end(RunEvent.Outcome.CANCELLED);
         Fx.await("the run has ended", () -> !model.isRunning());
-        assertEquals(List.of("fourth"), Fx.get(() -> List.copyOf(closed)), "once, by the last answer");
+        assertEquals(
+                List.of("fourth"),
+                Fx.get(() -> List.copyOf(closed)),
+                "the window closes once, as the last answer requested");
     }
 
     private static String answer(CloseDuringRunDialog dialog, int choice, Runnable close) {

@@ -19,7 +19,7 @@ import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.DirectBatchDispatcher;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
@@ -80,8 +80,8 @@ class FailureDiagnosisViewModelIT {
 
     @Test
     void includesCausesInReport() {
-        RunViewModel model =
-                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
         FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
                 .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK, PORTS);
@@ -93,13 +93,13 @@ class FailureDiagnosisViewModelIT {
                 report.matches(
                         "(?s).*FAILED +node2/join-server\n.*likely cause: preflight-clock \\{.*found=7 min.*}\n +likely cause: preflight-mesh-ports .*"),
                 report);
-        assertEquals(2, report.split("likely cause", -1).length - 1, "of the step that has failed alone");
+        assertEquals(2, report.split("likely cause", -1).length - 1, "causes are listed only for the failed step");
     }
 
     @Test
     void diagnosesFailureAndAddsRemediationToPlan() {
-        RunViewModel model =
-                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
         FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
                 .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK, DISK);
@@ -117,7 +117,7 @@ class FailureDiagnosisViewModelIT {
         assertTrue(causes.canRemediate(CLOCK));
         assertFalse(causes.canRemediate(DISK));
         causes.remediate(CLOCK);
-        assertEquals(1, scenario.startedModes.size(), "while other branches go on, nothing begins");
+        assertEquals(1, scenario.startedModes.size(), "no run starts while other steps are still running");
         double reached = model.progressProperty().get();
         int lines = model.log().all().size();
         scenario.end(RunEvent.Outcome.FAILED);
@@ -129,18 +129,21 @@ class FailureDiagnosisViewModelIT {
         assertEquals(
                 model.planProperty().getValue(),
                 scenario.draft.preparedProperty().get(),
-                "or the page would begin the old plan when it is entered");
+                "otherwise the page would start the old plan when it is entered");
         assertTrue(
                 model.progressProperty().get() >= reached && model.log().all().size() >= lines,
-                "what was reached and said stays");
-        assertEquals(Optional.empty(), causes.diagnosisProperty().getValue().result(), "that was about the run before");
+                "progress and log are kept");
+        assertEquals(
+                Optional.empty(),
+                causes.diagnosisProperty().getValue().result(),
+                "the diagnosis applied to the previous run");
     }
 
     @Test
-    void startsOnceWhenPressedTwice() {
+    void startsOneRunWhenRemediationButtonIsPressedTwice() {
         List<Runnable> pending = new ArrayList<>();
-        RunViewModel model =
-                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
         FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
                 .failureDiagnosis(model, scenario.draft, Runnable::run, pending::add);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
@@ -152,13 +155,13 @@ class FailureDiagnosisViewModelIT {
         causes.remediate(CLOCK);
         causes.remediate(CLOCK);
         List.copyOf(pending).forEach(Runnable::run);
-        assertEquals(2, scenario.startedModes.size(), "the run that failed, and one that goes on");
+        assertEquals(2, scenario.startedModes.size(), "the failed run and one resumed run were started");
     }
 
     @Test
-    void keepsStateWhenStartIsRefused() {
-        RunViewModel model =
-                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+    void keepsFailedRunStateWhenRemediationRunIsRefused() {
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
         FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
                 .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK);
@@ -189,10 +192,10 @@ class FailureDiagnosisViewModelIT {
     }
 
     @Test
-    void doesNotStartAfterUserLeavesPage() {
+    void doesNotStartRemediationRunAfterUserLeavesPage() {
         List<Runnable> pending = new ArrayList<>();
-        RunViewModel model =
-                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
         FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
                 .failureDiagnosis(model, scenario.draft, Runnable::run, pending::add);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
@@ -208,7 +211,7 @@ class FailureDiagnosisViewModelIT {
         assertEquals(
                 Optional.empty(),
                 scenario.draft.preparedProperty().get(),
-                "or the page would begin it when it is entered");
+                "otherwise the page would start the plan when it is entered");
     }
 
     @Test
@@ -225,10 +228,11 @@ class FailureDiagnosisViewModelIT {
                 "the cause is found",
                 () -> stage.getScene().lookup("#run-card-mend") instanceof Button remediateButton
                         && remediateButton.isVisible());
-        assertTrue(Fx.get(() -> stage.getScene().lookup("#run-card-stop").isVisible()), "other branches go on");
+        assertTrue(
+                Fx.get(() -> stage.getScene().lookup("#run-card-stop").isVisible()), "other steps are still running");
         uiScenario.end(RunEvent.Outcome.FAILED);
         Fx.await(
-                "it may be mended",
+                "the remediation button is enabled",
                 () -> !stage.getScene().lookup("#run-card-mend").isDisabled());
         assertEquals(
                 List.of(),
@@ -240,9 +244,9 @@ class FailureDiagnosisViewModelIT {
                         .filter(message -> message.contains("is cut"))
                         .toList()));
         Fx.run(() -> ((Button) stage.getScene().lookup("#run-card-mend")).fire());
-        Fx.await("the run goes on", () -> uiScenario.startedModes.size() == 2);
+        Fx.await("the run has resumed", () -> uiScenario.startedModes.size() == 2);
         Fx.await(
-                "what was red has gone",
+                "the failure is no longer shown",
                 () -> stage.getScene().lookup("#run-card-mend") == null
                         && stage.getScene().lookup(".run-problem") == null);
         Fx.run(stage::close);
@@ -271,7 +275,9 @@ class FailureDiagnosisViewModelIT {
                 beside.contains(ProblemText.of(Objects.requireNonNull(CLOCK.problem()), texts)
                         .title()),
                 beside::toString);
-        assertFalse(remediateButton.getStyleClass().contains(Styles.ACCENT), "what is most likely stays");
+        assertFalse(
+                remediateButton.getStyleClass().contains(Styles.ACCENT),
+                "the remediation of a less likely cause is not emphasized");
         assertTrue(stage.getScene().lookup("#run-card-retry").getStyleClass().contains(Styles.ACCENT));
         assertEquals(
                 1,
@@ -280,13 +286,13 @@ class FailureDiagnosisViewModelIT {
         assertEquals(
                 Set.of(),
                 Fx.get(() -> stage.getScene().lookup("#run-cause-evidence").lookupAll(".h-mono")),
-                "its lines are not those of the first");
+                "its commands are not shown under the most likely cause");
         Fx.run(stage::close);
     }
 
     private Stage open(ScriptedRun uiScenario, Theme theme) {
         RunViewModel model = new ViewModelFactory(uiScenario.adapters())
-                .run(uiScenario.draft, texts, uiScenario::now, new FrameBatchRelay());
+                .run(uiScenario.draft, texts, uiScenario::now, new PerFrameBatchDispatcher());
         uiScenario.draft.preparedProperty().set(Optional.of(uiScenario.prepared));
         return Fx.get(() -> {
             RunPage page = new RunPage(

@@ -40,14 +40,17 @@ class LogModelTest {
                 line("b", LogLevel.EVENT, "working")));
         assertEquals(List.of(":begins", "a:working", "b:working"), visibleRows());
         log.add(List.of(line("a", LogLevel.OUTPUT, "$ true")));
-        assertEquals(List.of(":begins", "+ a:working", "b:working"), visibleRows(), "what a machine says is inside");
+        assertEquals(
+                List.of(":begins", "+ a:working", "b:working"),
+                visibleRows(),
+                "command output is collapsed into the step's row");
         log.add(List.of(line("a", LogLevel.EVENT, "done"), line("c", LogLevel.EVENT, "in place")));
         assertEquals(List.of(":begins", "+ a:done", "b:working", "c:in place"), visibleRows());
         log.add(List.of(line("", LogLevel.EVENT, "begins"), line("a", LogLevel.EVENT, "in place")));
         assertEquals(
                 List.of(":begins", "+ a:done", "b:working", "c:in place", ":begins", "a:in place"),
                 visibleRows(),
-                "another run, another action");
+                "a new run starts a new group for the same step");
     }
 
     @Test
@@ -61,7 +64,10 @@ class LogModelTest {
         log.add(List.of(line("a", LogLevel.OUTPUT, "2"), line("b", LogLevel.OUTPUT, "3")));
         assertEquals(List.of("+ a:working", "  a:working", "  a:1", "  a:2", "+ b:working"), visibleRows());
         log.toggle(log.visible().get(1));
-        assertEquals(List.of("+ a:working", "+ b:working"), visibleRows(), "from any of its lines it is folded again");
+        assertEquals(
+                List.of("+ a:working", "+ b:working"),
+                visibleRows(),
+                "toggling any line of a group collapses the group");
     }
 
     @Test
@@ -78,12 +84,12 @@ class LogModelTest {
                     .toList());
         }
         assertTrue(log.all().size() <= LogModel.CAPACITY * 11 / 10);
-        assertEquals(log.all().size() + 1, log.visible().size(), "one row for the action, unfolded as before");
+        assertEquals(log.all().size() + 1, log.visible().size(), "the group has one header row and is still expanded");
         assertEquals("line 119999", log.visible().getLast().text());
     }
 
     @Test
-    void expandedGroupHasEndIndexUntilFilterChanges() {
+    void findsEndOfExpandedGroupUntilFilterChanges() {
         log.add(List.of(
                 line("a", LogLevel.EVENT, "working"),
                 line("a", LogLevel.OUTPUT, "1"),
@@ -95,7 +101,9 @@ class LogModelTest {
                 .mapToObj(i -> line("a", LogLevel.OUTPUT, "line " + i))
                 .toList());
         assertEquals(
-                Optional.of(log.visible().size()), log.endIndex(group), "lines were dropped, and it is gathered anew");
+                Optional.of(log.visible().size()),
+                log.endIndex(group),
+                "the group is found after eviction has rebuilt it");
         enableGrouping();
         assertEquals(Optional.empty(), log.endIndex(group));
     }

@@ -29,7 +29,7 @@ class LogPaneIT {
 
     private Stage open() {
         RunViewModel model = new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new PerFrameBatchDispatcher());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         return Fx.get(() -> {
             LogPane pane = new LogPane(model);
@@ -49,7 +49,7 @@ class LogPaneIT {
                         "node1/connect",
                         Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
         Fx.await(
-                "it is said",
+                "the failure is logged",
                 () -> stage.getScene().getRoot().lookupAll("#run-log .list-cell").stream()
                         .anyMatch(cell -> String.valueOf(((ListCell<?>) cell).getText())
                                 .endsWith(" Failed node1/connect: 192.168.5.11 is unreachable over SSH")));
@@ -62,7 +62,7 @@ class LogPaneIT {
         scenario.runUntilJoins().startJoin("node2/join-server", 1).logOutput("node2/join-server", "a line");
         ListView<?> log = (ListView<?>) stage.getScene().lookup("#run-log");
         Fx.await(
-                "it joins",
+                "the join step is logged",
                 () -> !log.getItems().isEmpty()
                         && log.getItems().getLast() instanceof LogRow row
                         && row.step().equals("node2/join-server")
@@ -72,11 +72,11 @@ class LogPaneIT {
             log.getSelectionModel().clearAndSelect(log.getItems().size() - 1);
         });
         new KeyboardDriver(stage).press(KeyCode.ENTER);
-        Fx.await("it is unfolded", () -> ((LogRow) log.getItems().getLast()).isNested());
+        Fx.await("the group is expanded", () -> ((LogRow) log.getItems().getLast()).isNested());
         Fx.run(() -> List.of("join", "").forEach(((TextField) stage.getScene().lookup("#run-log-search"))::setText));
         scenario.logOutput("node2/join-server", "one line more").startJoin("node3/join-server", 1);
         Fx.await(
-                "the newest is in sight",
+                "the newest line is visible",
                 () -> log.lookupAll(".list-cell").stream()
                         .map(ListCell.class::cast)
                         .anyMatch(cell -> cell.isVisible()

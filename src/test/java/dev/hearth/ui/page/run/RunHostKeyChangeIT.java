@@ -10,7 +10,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.DirectBatchDispatcher;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
@@ -37,7 +37,7 @@ class RunHostKeyChangeIT {
         scenario.hosts.changeKey("192.168.5.12");
         Stage stage = Fx.get(() -> {
             RunViewModel model = new ViewModelFactory(scenario.adapters())
-                    .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectRelay());
+                    .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectBatchDispatcher());
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
             RunPage page = new RunPage(
                     model,
@@ -69,7 +69,7 @@ class RunHostKeyChangeIT {
         assertEquals("host-key-refuse", keyboard.focusedId());
         keyboard.press(KeyCode.SPACE);
         assertTrue(scenario.hosts.changed().contains("192.168.5.12"));
-        assertEquals(1, scenario.startedModes.size(), "it would fail again");
+        assertEquals(1, scenario.startedModes.size(), "the run is not retried after the key is refused");
         assertEquals("run-card-new-key", keyboard.focusedId());
         keyboard.press(KeyCode.SPACE)
                 .tabTo("host-key-sure")

@@ -46,7 +46,7 @@ class RunPageBenchTest {
     void measuresLogThroughput() {
         ScriptedRun scenario = new ScriptedRun(3);
         RunViewModel model = new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new PerFrameBatchDispatcher());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         List<Long> frames = new ArrayList<>();
         AnimationTimer frameRecorder = new AnimationTimer() {
@@ -70,7 +70,7 @@ class RunPageBenchTest {
         });
         scenario.start();
         // As in the application, the page is rendered before any output arrives.
-        Fx.await("the page is there", () -> model.log().all().size() == 1 && frames.size() > 60);
+        Fx.await("the page is rendered", () -> model.log().all().size() == 1 && frames.size() > 60);
         long start = System.nanoTime();
         for (int i = 0; i < LINES; i++) {
             scenario.logOutput(
@@ -112,7 +112,7 @@ class RunPageBenchTest {
     void measuresIdleCpuUsage() throws Exception {
         ScriptedRun scenario = new ScriptedRun(3);
         RunViewModel model = new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new PerFrameBatchDispatcher());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage page = new RunPage(
@@ -128,7 +128,7 @@ class RunPageBenchTest {
             return shown;
         });
         scenario.runUntilJoins().startJoin("node2/join-server", 0);
-        Fx.await("something moves", () -> ((GraphView) stage.getScene().lookup(".graph")).isAnimating());
+        Fx.await("the graph is animating", () -> ((GraphView) stage.getScene().lookup(".graph")).isAnimating());
         OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         for (int round = 0; round < 8; round++) {
             long start = System.nanoTime();

@@ -64,7 +64,7 @@ class RunPageIT {
 
     private Stage open(Theme theme) {
         model = new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, texts, scenario::now, new FrameBatchRelay());
+                .run(scenario.draft, texts, scenario::now, new PerFrameBatchDispatcher());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         return Fx.get(() -> {
             page = new RunPage(
@@ -111,7 +111,7 @@ class RunPageIT {
                 .withDetail("dial tcp: lookup registry-1.docker.io on 192.168.5.1:53: no such host");
         ScriptedRun otherScenario = new ScriptedRun(3);
         RunViewModel stalledModel = new ViewModelFactory(otherScenario.adapters())
-                .run(otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
+                .run(otherScenario.draft, texts, otherScenario::now, new PerFrameBatchDispatcher());
         otherScenario.draft.preparedProperty().set(Optional.of(otherScenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage shown = new RunPage(
@@ -480,7 +480,7 @@ class RunPageIT {
     void previewsReportBeforeSaving() {
         ScriptedRun otherScenario = new ScriptedRun(3);
         RunViewModel failed = new ViewModelFactory(otherScenario.adapters())
-                .run(otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
+                .run(otherScenario.draft, texts, otherScenario::now, new PerFrameBatchDispatcher());
         otherScenario.draft.preparedProperty().set(Optional.of(otherScenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage shown = new RunPage(

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.LogLine;
-import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.steps.StepDetail.Fact;
-import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.DirectBatchDispatcher;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.window.ViewModelFactory;
 import java.io.IOException;
@@ -29,8 +29,8 @@ class RunReportViewModelTest {
     private final Texts texts = Texts.forLocale(Locale.ENGLISH);
     private final ScriptedRun scenario = new ScriptedRun(3);
     private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
-    private final RunViewModel model =
-            new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+    private final RunViewModel model = new ViewModelFactory(scenario.adapters())
+            .run(scenario.draft, texts, scenario::now, new DirectBatchDispatcher());
     private final RunReportViewModel reports = new RunReportViewModel(model, desktop, Runnable::run, Runnable::run);
 
     @TempDir
@@ -61,11 +61,11 @@ class RunReportViewModelTest {
     @Test
     void reportIsUntranslatedInAnyUiLanguage() {
         RunViewModel german = new ViewModelFactory(scenario.adapters())
-                .run(scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectRelay());
+                .run(scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectBatchDispatcher());
         german.onEnter();
         scenario.start()
                 .logOutput("node1/config", MessageKey.RESTARTING_UNIT.of("k3s", "node1"))
-                .satisfyStep("cluster/vip", Evidence.of(MessageKey.VIP_HOLDER.of("192.168.5.200", "node1")));
+                .satisfyStep("cluster/vip", StepEvidence.of(MessageKey.VIP_HOLDER.of("192.168.5.200", "node1")));
         assertEquals(
                 List.of("k3s wird auf node1 neu gestartet", "Aktuell cluster/vip: VIP 192.168.5.200 auf node1"),
                 german.log().all().stream().skip(1).map(LogLine::text).toList());

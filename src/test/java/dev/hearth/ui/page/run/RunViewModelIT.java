@@ -10,10 +10,10 @@ import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.component.ComponentId;
-import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -47,7 +47,7 @@ class RunViewModelIT {
     private RunViewModel model;
 
     /** Delivers each item immediately, in a batch of one. */
-    private static final BatchRelay DIRECT = new BatchRelay() {
+    private static final FxThreadBatchDispatcher DIRECT = new FxThreadBatchDispatcher() {
         @Override
         public <T> Consumer<T> connect(Consumer<List<T>> sink) {
             return item -> sink.accept(List.of(item));
@@ -71,7 +71,7 @@ class RunViewModelIT {
         assertFalse(model.mayGoBack().getValue());
         scenario.end(RunEvent.Outcome.READY);
         model.onEnter();
-        assertEquals(1, scenario.startedModes.size(), "coming back from Done starts nothing");
+        assertEquals(1, scenario.startedModes.size(), "returning from the summary page starts no run");
     }
 
     @Test
@@ -82,14 +82,15 @@ class RunViewModelIT {
         ObservableValue<ComponentId> selected = model.components().selectedIdProperty();
         scenario.emit(new RunEvent.StepProbing(StepId.of("node1/pull-images")));
         assertEquals(ComponentId.K3S, selected.getValue());
-        scenario.emit(new RunEvent.StepProbing(StepId.of(StepNames.TRAEFIK_ADDRESS)));
+        scenario.emit(new RunEvent.StepProbing(StepId.of(WellKnownStepIds.TRAEFIK_ADDRESS)));
         assertEquals(ComponentId.TRAEFIK, selected.getValue(), "the image pull does not keep the selection");
 
         model.selectComponent(ComponentId.KUBE_VIP);
-        scenario.emit(new RunEvent.StepProbing(StepId.of(StepNames.VIP))).failStep(StepNames.TRAEFIK_ADDRESS);
+        scenario.emit(new RunEvent.StepProbing(StepId.of(WellKnownStepIds.VIP)))
+                .failStep(WellKnownStepIds.TRAEFIK_ADDRESS);
         assertEquals(ComponentId.KUBE_VIP, selected.getValue());
         assertEquals(
-                StepNames.VIP,
+                WellKnownStepIds.VIP,
                 prepared.plan().info(model.selectedProperty().get()).id().value());
 
         model.selectComponent(ComponentId.TRAEFIK);
@@ -129,7 +130,7 @@ class RunViewModelIT {
         model.preload(scenario.prepared);
         assertEquals(Optional.of(scenario.prepared), model.planProperty().getValue());
         model.onEnter();
-        assertEquals(List.of(), scenario.startedModes, "nobody has pressed Build");
+        assertEquals(List.of(), scenario.startedModes, "no run starts until the user presses Build");
         assertTrue(model.mayGoBack().getValue());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.onEnter();
@@ -153,7 +154,7 @@ class RunViewModelIT {
         scenario.advanceSeconds(90);
         model.tick();
         assertTrue(
-                model.detailProperty().get().orElseThrow().slow(), "longer than usual is said, long before it fails");
+                model.detailProperty().get().orElseThrow().slow(), "a step is marked as slow long before it times out");
         assertTrue(
                 model.activityProperty().get().contains("1:40 elapsed (usually 0:45)"),
                 model.activityProperty().get());
@@ -180,19 +181,19 @@ class RunViewModelIT {
                         .orElseThrow()
                         .title());
         assertEquals(
-                Optional.empty(), model.detailProperty().get().orElseThrow().problem(), "it has not failed");
+                Optional.empty(), model.detailProperty().get().orElseThrow().problem(), "the step has not failed");
         scenario.pollStep("node2/join-server", 4, null);
         assertEquals(
                 Optional.empty(), model.detailProperty().get().orElseThrow().stallCause());
         assertEquals(
                 List.of(ordinal + " VERIFYING " + title, ordinal + " VERIFYING "),
                 notifications,
-                "each change is heard once");
+                "each change is notified once");
         scenario.pollStep("node2/join-server", 5, suspect).failStep("node2/join-server");
         assertEquals(
                 Optional.empty(),
                 model.detailProperty().get().orElseThrow().stallCause(),
-                "a failure has a card of its own");
+                "the failure replaces the stall cause");
     }
 
     @Test
@@ -212,7 +213,7 @@ class RunViewModelIT {
         for (int i = 1; i < progressValues.size(); i++) {
             assertTrue(
                     progressValues.get(i) >= progressValues.get(i - 1),
-                    "fell from " + progressValues.get(i - 1) + " to " + progressValues.get(i));
+                    "progress decreased from " + progressValues.get(i - 1) + " to " + progressValues.get(i));
         }
     }
 
@@ -221,7 +222,7 @@ class RunViewModelIT {
         model.onEnter();
         model.select(scenario.ordinal("node1/connect"));
         scenario.runUntilJoins();
-        assertEquals(scenario.ordinal("node1/connect"), model.selectedProperty().get(), "what the user chose stays");
+        assertEquals(scenario.ordinal("node1/connect"), model.selectedProperty().get(), "the user's selection is kept");
         scenario.startJoin("node2/join-server", 2)
                 .failStep("node2/join-server")
                 .skipStep("node3/join-server", "node2/join-server")
@@ -251,7 +252,7 @@ class RunViewModelIT {
         scenario.start().applyStep("node1/connect", "ssh hearth@192.168.5.11");
         assertEquals(StepStatus.DONE, model.status(scenario.ordinal("node1/connect")));
         model.retry();
-        assertEquals(2, scenario.startedModes.size(), "not while it runs");
+        assertEquals(2, scenario.startedModes.size(), "retry does nothing during a run");
     }
 
     @Test
@@ -288,7 +289,7 @@ class RunViewModelIT {
     }
 
     @Test
-    void publishesFinalStateToDraft() {
+    void publishesFinalRunStateToDraftModel() {
         model.onEnter();
         scenario.runToSuccess();
         assertEquals(
@@ -301,7 +302,7 @@ class RunViewModelIT {
     void notifiesListenersOncePerBatch() {
         List<Consumer<List<Object>>> sinks = new ArrayList<>();
         List<List<Object>> waiting = new ArrayList<>();
-        BatchRelay batched = new BatchRelay() {
+        FxThreadBatchDispatcher batched = new FxThreadBatchDispatcher() {
             @Override
             @SuppressWarnings("unchecked")
             public <T> Consumer<T> connect(Consumer<List<T>> sink) {
@@ -323,7 +324,7 @@ class RunViewModelIT {
     @Test
     void reportsRunThatStartsAndEndsInOneBatch() {
         List<Runnable> frame = new ArrayList<>();
-        BatchRelay batched = new BatchRelay() {
+        FxThreadBatchDispatcher batched = new FxThreadBatchDispatcher() {
             @Override
             public <T> Consumer<T> connect(Consumer<List<T>> sink) {
                 List<T> batch = new ArrayList<>();
@@ -349,14 +350,17 @@ class RunViewModelIT {
         scenario.start()
                 .applyStep("node1/connect", "ssh hearth@192.168.5.11")
                 .applyStep("node2/connect", "ssh hearth@192.168.5.12");
-        assertEquals(7, model.log().visible().size(), "start, and for each step: acting, its output, done");
+        assertEquals(
+                7,
+                model.log().visible().size(),
+                "one line for the run's start, and three per step: start, output and completion");
         model.log().setFilter(new LogFilter("node2", "", LogLevel.OUTPUT, "", ""), false);
         assertTrue(model.log().visible().stream().allMatch(line -> line.step().startsWith("node2/")));
         assertEquals(3, model.log().visible().size());
         model.log().setFilter(new LogFilter("", "", LogLevel.OUTPUT, "node1/connect", "SUDO"), false);
         assertEquals(1, model.log().visible().size());
         scenario.applyStep("node3/connect", "sudo");
-        assertEquals(1, model.log().visible().size(), "the filter holds for new lines too");
+        assertEquals(1, model.log().visible().size(), "the filter also applies to new lines");
     }
 
     @Test
@@ -373,7 +377,7 @@ class RunViewModelIT {
         String component =
                 scenario.plan().info(scenario.ordinal("node1/connect")).component();
         model.log().setFilter(new LogFilter("", component, LogLevel.OUTPUT, "", ""), false);
-        assertEquals(2, model.log().visible().size(), "all but the start of the run");
+        assertEquals(2, model.log().visible().size(), "all lines match except the start of the run");
         model.log().setFilter(new LogFilter("", "no-such-part", LogLevel.OUTPUT, "", ""), false);
         assertEquals(0, model.log().visible().size());
     }
@@ -384,7 +388,7 @@ class RunViewModelIT {
         scenario.start()
                 .satisfyStep(
                         "node2/connect",
-                        Evidence.of(
+                        StepEvidence.of(
                                 MessageKey.K3S_STILL_INSTALLED.of("node2"), new StepFact.K3sLeftInstalled("node2")));
         scenario.end(RunEvent.Outcome.READY);
         assertTrue(

@@ -8,7 +8,7 @@ import dev.hearth.application.UseCases;
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -19,8 +19,8 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.cluster.StepOrder;
 import dev.hearth.domain.cluster.ValidationResult;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressRange;
@@ -65,7 +65,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run that a test scripts event by event on a manual clock, with adapters that starts nothing else. */
+/** A run that a test scripts event by event on a manual clock, with adapters that do no real work. */
 public final class ScriptedRun {
     public static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
 
@@ -175,7 +175,7 @@ public final class ScriptedRun {
                     }
 
                     @Override
-                    public RunPlan runPlan() {
+                    public RunPreparedPlan runPlan() {
                         return new ScriptedRunPlan(adapters) {
                             @Override
                             public ActiveRun start(
@@ -249,10 +249,10 @@ public final class ScriptedRun {
     }
 
     ScriptedRun logOutput(String step, String text) {
-        return logOutput(step, Message.verbatim(text));
+        return logOutput(step, LocalizableMessage.verbatim(text));
     }
 
-    ScriptedRun logOutput(String step, Message text) {
+    ScriptedRun logOutput(String step, LocalizableMessage text) {
         log.accept(LogLine.output(now, StepId.of(step), text, plan()));
         return this;
     }
@@ -270,16 +270,16 @@ public final class ScriptedRun {
     }
 
     ScriptedRun applyStep(String id, String evidence) {
-        return applyStep(id, Evidence.of(Message.verbatim(evidence)));
+        return applyStep(id, StepEvidence.of(LocalizableMessage.verbatim(evidence)));
     }
 
-    ScriptedRun applyStep(String id, Evidence evidence) {
+    ScriptedRun applyStep(String id, StepEvidence evidence) {
         StepId step = StepId.of(id);
         emit(new RunEvent.StepProbing(step))
                 .emit(new RunEvent.StepActing(
                         step,
                         1,
-                        Message.verbatim("absent"),
+                        LocalizableMessage.verbatim("absent"),
                         List.of(new PlannedChange(PlannedChange.Verb.CREATE, id, "cluster"))));
         return advanceSeconds(2)
                 .logOutput(id, "$ sudo install -m 0755 /var/tmp/hearth/" + id.replace('/', '-') + " /usr/local/bin")
@@ -288,16 +288,16 @@ public final class ScriptedRun {
     }
 
     ScriptedRun satisfyStep(String id, String evidence) {
-        return satisfyStep(id, Evidence.of(Message.verbatim(evidence)));
+        return satisfyStep(id, StepEvidence.of(LocalizableMessage.verbatim(evidence)));
     }
 
-    private static Evidence etcdMemberReady() {
-        return Evidence.of(
-                Message.verbatim("Ready=True EtcdIsVoter=True"),
+    private static StepEvidence etcdMemberReady() {
+        return StepEvidence.of(
+                LocalizableMessage.verbatim("Ready=True EtcdIsVoter=True"),
                 new StepFact.NodeConditions(Map.of("Ready", "True", "EtcdIsVoter", "True")));
     }
 
-    ScriptedRun satisfyStep(String id, Evidence evidence) {
+    ScriptedRun satisfyStep(String id, StepEvidence evidence) {
         return emit(new RunEvent.StepProbing(StepId.of(id))).emit(new RunEvent.StepSatisfied(StepId.of(id), evidence));
     }
 
@@ -327,7 +327,7 @@ public final class ScriptedRun {
                 .emit(new RunEvent.StepActing(
                         step,
                         1,
-                        Message.verbatim("Node absent"),
+                        LocalizableMessage.verbatim("Node absent"),
                         List.of(
                                 new PlannedChange(PlannedChange.Verb.JOIN, id, id.substring(0, id.indexOf('/'))),
                                 new PlannedChange(
@@ -338,8 +338,8 @@ public final class ScriptedRun {
                     .emit(new RunEvent.StepVerifying(
                             step,
                             i,
-                            Message.verbatim("Node " + id.substring(0, id.indexOf('/'))),
-                            Message.verbatim("Ready=True EtcdIsVoter=False"),
+                            LocalizableMessage.verbatim("Node " + id.substring(0, id.indexOf('/'))),
+                            LocalizableMessage.verbatim("Ready=True EtcdIsVoter=False"),
                             Duration.ofSeconds(2L * i)));
         }
         return this;
@@ -351,8 +351,8 @@ public final class ScriptedRun {
                 .emit(new RunEvent.StepVerifying(
                         StepId.of(id),
                         poll,
-                        Message.verbatim("Node " + id.substring(0, id.indexOf('/'))),
-                        Message.verbatim("0/1 ready"),
+                        LocalizableMessage.verbatim("Node " + id.substring(0, id.indexOf('/'))),
+                        LocalizableMessage.verbatim("0/1 ready"),
                         Duration.ofSeconds(poll),
                         suspect));
     }

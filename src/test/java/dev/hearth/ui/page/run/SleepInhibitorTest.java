@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.DirectBatchDispatcher;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.window.ViewModelFactory;
 import java.util.List;
@@ -17,7 +17,7 @@ class SleepInhibitorTest {
     private final ScriptedRun scenario = new ScriptedRun(3);
     private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
     private final RunViewModel model = new ViewModelFactory(scenario.adapters())
-            .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectRelay());
+            .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectBatchDispatcher());
 
     @Test
     void inhibitsSleepDuringRunAndNotifiesAtEnd() {
@@ -27,10 +27,10 @@ class SleepInhibitorTest {
         scenario.runUntilJoins();
         assertEquals(List.of("awake: Hearth is changing the cluster homelab"), desktop.events);
         model.stop(RunEvent.CancelMode.FINISH_STEPS);
-        assertEquals(1, desktop.events.size(), "steps at work finish: the run goes on");
+        assertEquals(1, desktop.events.size(), "sleep stays inhibited while running steps finish");
         scenario.end(RunEvent.Outcome.CANCELLED);
         assertEquals(List.of("may sleep", "homelab: Stopped at your request"), desktop.events.subList(1, 3));
         model.retry();
-        assertEquals(4, desktop.events.size(), "and awake again");
+        assertEquals(4, desktop.events.size(), "a retry inhibits sleep again");
     }
 }

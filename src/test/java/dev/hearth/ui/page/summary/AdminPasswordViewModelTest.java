@@ -73,7 +73,7 @@ class AdminPasswordViewModelTest {
         assertEquals(Optional.empty(), revealedPassword());
         password.hide();
         password.checkStored("home");
-        assertEquals(Phase.DELETED, phase(), "it stays said");
+        assertEquals(Phase.DELETED, phase(), "the password is still reported as deleted");
         password.reset();
         password.checkStored("home");
         assertEquals(Phase.NONE, phase());

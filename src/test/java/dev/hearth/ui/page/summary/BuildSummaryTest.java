@@ -12,8 +12,8 @@ import dev.hearth.domain.cluster.ClusterDraft.Route53;
 import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
@@ -58,12 +58,12 @@ class BuildSummaryTest {
     private record FakeStep(StepInfo info) implements Step {
         @Override
         public ProbeResult probe(StepContext context) {
-            throw new AssertionError("only its events are told");
+            throw new AssertionError("This step is never run; the test only emits its events");
         }
 
         @Override
         public void apply(StepContext context) {
-            throw new AssertionError("only its events are told");
+            throw new AssertionError("This step is never run; the test only emits its events");
         }
     }
 
@@ -94,7 +94,8 @@ class BuildSummaryTest {
             events.add(
                     each.endsWith("!")
                             ? new RunEvent.StepFailed(id, Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of()))
-                            : new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("seen " + id.value()))));
+                            : new RunEvent.StepSatisfied(
+                                    id, StepEvidence.of(LocalizableMessage.verbatim("seen " + id.value()))));
         }
         events.add(new RunEvent.RunEnded(
                 failed ? RunEvent.Outcome.FAILED : RunEvent.Outcome.READY, Duration.ofSeconds(9)));

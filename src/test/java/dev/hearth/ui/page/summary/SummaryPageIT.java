@@ -4,8 +4,8 @@ package dev.hearth.ui.page.summary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.message.Evidence;
-import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -83,7 +83,7 @@ class SummaryPageIT {
                     fake.now.minus(Duration.ofDays(3)),
                     new RunEvent.StepDone(
                             StepId.of("cluster/failover"),
-                            Evidence.of(Message.EMPTY, new StepFact.Failover("node1", "node2", seconds)),
+                            StepEvidence.of(LocalizableMessage.EMPTY, new StepFact.Failover("node1", "node2", seconds)),
                             Duration.ofSeconds(20))));
         }
         fake.journal = entries;
@@ -114,9 +114,9 @@ class SummaryPageIT {
             model.merge();
             return shown;
         });
-        Fx.await("it says why", () -> stage.getScene().lookup("#done-merged") != null);
+        Fx.await("the reason for the failure is shown", () -> stage.getScene().lookup("#done-merged") != null);
         Fx.run(() -> ((Button) stage.getScene().lookup("#done-merge-again")).fire());
-        Fx.await("it is offered again", () -> stage.getScene().lookup("#done-merge-ask") != null);
+        Fx.await("the merge is offered again", () -> stage.getScene().lookup("#done-merge-ask") != null);
         Fx.run(stage::close);
     }
 
@@ -150,7 +150,7 @@ class SummaryPageIT {
                                 .localToScene(
                                         stage.getScene().lookup("#done-quorum").getLayoutBounds())
                                 .getMaxX()),
-                "what it says of nodes that die stands under the nodes, not under both columns");
+                "the node failure card stays in the left column");
         Fx.run(() -> ((Button) stage.getScene().lookup("#done-merge-ask")).fire());
         Fx.run(() -> {
             stage.getScene().getRoot().applyCss();

@@ -117,12 +117,12 @@ class SummaryViewModelTest {
                         .orElseThrow()
                         .at()
                         .isBefore(ScriptedRun.START.plusSeconds(3600)),
-                "when it was seen, not when it is told");
-        assertEquals(1, fake.watchers.size(), "and its members are followed");
+                "the time is that of the verification, not of loading the journal");
+        assertEquals(1, fake.watchers.size(), "the cluster's nodes are watched");
     }
 
     @Test
-    void coversRemainingNodesAfterRemoval() {
+    void summarizesRemainingNodesAfterNodeRemoval() {
         ScriptedRun three = new ScriptedRun(3).runToSuccess();
         ScriptedRun two = new ScriptedRun(2);
         fake.journal = three.entries();
@@ -148,7 +148,7 @@ class SummaryViewModelTest {
         ScriptedRun scenario = new ScriptedRun(3).runToSuccess();
         SummaryViewModel model = open(scenario);
         scenario.draft.open(ClusterDraft.empty().withName("other"));
-        assertEquals(Optional.empty(), scenario.draft.spec(), "its plan is not whole");
+        assertEquals(Optional.empty(), scenario.draft.spec(), "the other cluster's plan is incomplete");
         model.onEnter();
         assertEquals(Optional.empty(), model.summaryProperty().get());
         assertEquals(List.of(), fake.watchers);
@@ -198,7 +198,7 @@ class SummaryViewModelTest {
     }
 
     @Test
-    void keepsRunResultsWhenApiServerNeverResponds() {
+    void showsNodeStatesFromRunWhenApiServerNeverResponds() {
         SummaryViewModel model = open(new ScriptedRun(2).runToSuccess());
         model.onEnter();
         fake.watchers.getFirst().accept(new NodeWatch.Snapshot(List.of(), Optional.of(apiUnreachable())));
@@ -264,7 +264,7 @@ class SummaryViewModelTest {
         model.onEnter();
         assertEquals(MergeState.OFFERED, model.mergeStateProperty().getValue());
         model.merge();
-        assertEquals(List.of(), fake.merged, "nothing is written before the user was asked");
+        assertEquals(List.of(), fake.merged, "nothing is written before the user confirms");
         model.requestMerge();
         assertTrue(model.mergeQuestion().contains("/home/me/.kube/config"), model.mergeQuestion());
         model.cancelMerge();
@@ -301,6 +301,9 @@ class SummaryViewModelTest {
                 model.mergeMessageProperty().get());
         model.onLeave();
         model.onEnter();
-        assertEquals(MergeState.OFFERED, model.mergeStateProperty().getValue(), "it may be mended by now");
+        assertEquals(
+                MergeState.OFFERED,
+                model.mergeStateProperty().getValue(),
+                "the merge is offered again, because the cause may have been fixed");
     }
 }

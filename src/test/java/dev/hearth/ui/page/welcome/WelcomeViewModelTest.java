@@ -62,7 +62,7 @@ class WelcomeViewModelTest {
     }
 
     @Test
-    void listsUnreadableClustersWithNewLocation() throws Exception {
+    void listsUnreadableClustersAndWhereCorruptFileWasMoved() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(ClusterDraft.empty().withName("fine"));
         store.save(ClusterDraft.empty().withName("damaged"));
@@ -86,7 +86,7 @@ class WelcomeViewModelTest {
     }
 
     @Test
-    void passesStoredPlanOfOpenedCluster() throws Exception {
+    void passesStoredPlanOnlyWhenOpeningSavedCluster() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         adapters.clusters = store;
@@ -130,7 +130,7 @@ class WelcomeViewModelTest {
         assertEquals(
                 Map.of(),
                 welcome.unfinishedBuildsProperty().get(),
-                "an errand that was cut off does not take back that it stands");
+                "an interrupted operation does not make a built cluster unfinished");
         assertEquals(List.of(BuildStage.PLANNED, BuildStage.STARTED), stages);
     }
 

@@ -105,7 +105,8 @@ public final class AddNodeDialog {
         card.setSpacing(12);
         ModalDialog dialog = new ModalDialog("growth-dialog", card, editor.firstInput(), cancel);
         HostKeyDialog.install(dialog.overlay(), model.nodes().hostKeyCheck().promptProperty(), texts);
-        // There is no page to navigate to, so every problem leads to a missing secret or to the findings.
+        // The dialog cannot navigate to a wizard page, so a problem moves the focus to the first empty secret field, or
+        // else to the preflight findings.
         model.nodes().onNavigateToProblem(problem -> {
             Optional<TextRow> emptyRow = findEmptySecretRow();
             emptyRow.ifPresentOrElse(row -> row.input().requestFocus(), checks::focusFirst);
@@ -143,8 +144,9 @@ public final class AddNodeDialog {
     }
 
     /**
-     * Updates Next, which is disabled until the user has seen the changes. A disabled button loses the focus, so Back
-     * holds it meanwhile. Back keeps it if pressing Next again would join the node.
+     * Updates the Next button, which is disabled until the planned changes are displayed. A disabled button loses the
+     * focus, so the focus moves to Back in the meantime. It stays there if Next would now add the node, so that a
+     * repeated key press cannot start the run.
      */
     private void updateNextButton() {
         boolean reviewing = model.stepProperty().getValue() == Step.REVIEW;

@@ -2,11 +2,11 @@
 package dev.hearth.ui.page.nodes.addnode;
 
 import dev.hearth.application.AddNode;
-import dev.hearth.application.AddNodeReview;
+import dev.hearth.application.AddNodeImpact;
 import dev.hearth.application.CheckRecoveryKit;
-import dev.hearth.application.DeferredSteps;
+import dev.hearth.application.DeferredGitSteps;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.application.run.RunPlan;
+import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -74,7 +74,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     private final ObjectProperty<Optional<LocalNetwork.TcpProbeResult.State>> sshReachability =
             new SimpleObjectProperty<>(Optional.empty());
     private Optional<PreparedPlan> plan = Optional.empty();
-    private DeferredSteps postponed = DeferredSteps.NONE;
+    private DeferredGitSteps postponed = DeferredGitSteps.NONE;
     private boolean started;
     private volatile boolean keepNode;
     private volatile Subscription runSubscription = Subscription.EMPTY;
@@ -92,7 +92,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
             NodesViewModel clusterNodes,
             Function<String, FieldModel> fieldsByPath,
             AddNode addNode,
-            RunPlan runPlan,
+            RunPreparedPlan runPlan,
             CheckRecoveryKit checkRecoveryKit,
             ClusterStore clusterStore) {
         this.addNode = addNode;
@@ -121,7 +121,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
             }
         });
         nodes.add();
-        // Default to an agent, because adding a server to an odd number does not improve fault tolerance.
+        // Default to an agent, because adding one server to an odd number of servers does not improve fault tolerance.
         context.draft()
                 .spec()
                 .map(ClusterSpec::quorum)
@@ -231,8 +231,8 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     }
 
     /**
-     * Stores the secrets. The cluster's default passwords apply to the new node unless it has its own, so the order is:
-     * remove its cleared secrets, store the defaults, store its own.
+     * Stores the secrets. The cluster's default passwords apply to the new node unless it has its own. So first remove
+     * the node's cleared secrets, then store the defaults, then store the node's own secrets.
      */
     private void storeSecrets() {
         nodes.secrets().storeFor(draft.get());
@@ -264,7 +264,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     public void onEntries(PreparedPlan prepared, List<JournalEntry> entries) {
         dryRun.set(dryRun.get().with(entries, prepared));
         if (DryRunTask.containsRunEnd(entries)) {
-            postponed = DeferredSteps.of(dryRun.get().failed(), prepared.plan());
+            postponed = DeferredGitSteps.of(dryRun.get().failed(), prepared.plan());
             List<Problem> failures = dryRun.get().failed().entrySet().stream()
                     .filter(each -> !postponed.steps().contains(each.getKey()))
                     .map(Map.Entry::getValue)
@@ -286,13 +286,13 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         problems.set(List.of(problem));
     }
 
-    /** Returns what the changes that the dry run has found so far mean for the existing nodes. */
-    AddNodeReview review() {
+    /** Returns the effect on the existing nodes of the changes that the dry run has found so far. */
+    AddNodeImpact review() {
         List<String> existingNodes = context.draft().spec().stream()
                 .flatMap(spec -> spec.nodes().stream())
                 .map(NodeSpec::name)
                 .toList();
-        return new AddNodeReview(
+        return new AddNodeImpact(
                 existingNodes,
                 Stream.concat(existingNodes.stream(), Stream.of("cluster"))
                         .flatMap(target -> dryRun.get().changesAt(target).stream())
@@ -318,7 +318,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
                                                 .isPresent())
                                 .isPresent());
         context.draft().set(draft.get());
-        // The node is joining, so undo must not remove it from the plan.
+        // Clear the undo history: the node is joining, so undo must not remove it from the plan.
         clusterNodes.history().clear();
         nodes.secrets().copyOverridesTo(index, clusterNodes.secrets());
         clusterNodes.secrets().storeFor(draft.get());
@@ -327,11 +327,11 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
 
     /**
      * Called when the user abandons the started run. Removes the node from the plan if the run neither changed anything
-     * nor found it already joined, for example because another Hearth instance held the lock. Otherwise the node would
-     * be reported missing forever. This method blocks.
+     * nor found the node already joined, for example because another Hearth instance held the cluster lock. Otherwise
+     * the node would be reported missing forever. This method blocks.
      */
     public void revertIfNotJoined() {
-        // The draft outlives this dialog.
+        // Unsubscribe, because the draft outlives this dialog.
         context.ui().execute(runSubscription::unsubscribe);
 
         try {
@@ -340,7 +340,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
                 var _ = context.draft().syncWithStore();
             }
         } catch (ProblemException e) {
-            LOG.info("the plan keeps the node that did not join: {}", e.getMessage());
+            LOG.info("Cannot remove the node that did not join from the plan: {}", e.getMessage());
         }
     }
 
@@ -382,8 +382,11 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         return kitPassphrase;
     }
 
-    /** Returns the steps that the last dry run postponed, which the join does not wait for. */
-    DeferredSteps postponed() {
+    /**
+     * Returns the steps that the last dry run postponed to a later repair, such as those that need an unreachable Git
+     * repository. The node can join without them.
+     */
+    DeferredGitSteps postponed() {
         return postponed;
     }
 

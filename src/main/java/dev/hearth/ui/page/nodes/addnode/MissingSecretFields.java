@@ -6,7 +6,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ final class MissingSecretFields {
         kitPassphrase.field().textProperty().addListener((observable, oldValue, newValue) -> edited |= blocked);
     }
 
-    /** Resets the flags for a new check, which uses everything entered so far. */
+    /** Resets {@link #isBlocked} and {@link #wasEdited} for a new check, which uses everything entered so far. */
     void reset() {
         blocked = false;
         edited = false;
@@ -58,8 +58,8 @@ final class MissingSecretFields {
     }
 
     /**
-     * Adds fields for the secrets that the problems lack. A field stays once it is added, because its value may be
-     * wrong. Secrets of non-blocking problems are optional.
+     * Adds a field for each secret that these problems report as missing. A field stays once it is added, because its
+     * value may be wrong. Secrets of non-blocking problems are optional.
      */
     void request(List<Problem> failures) {
         List<Problem> reported = new ArrayList<>();
@@ -67,7 +67,8 @@ final class MissingSecretFields {
                 failures.stream().filter(MissingSecretFields::isSecretProblem).toList()) {
             blocked |= problem.isBlocking();
             if (problem.code() != ProblemCode.KIT_PASSPHRASE_MISSING) {
-                FieldPath field = problem.field() == null ? MissingInput.fieldFor(problem, true) : problem.field();
+                FieldPath field =
+                        problem.field() == null ? MissingInputProblems.fieldFor(problem, true) : problem.field();
                 requested.computeIfAbsent(field.path(), this::proxyField);
                 reported.add(problem.withField(field));
             }
@@ -94,11 +95,11 @@ final class MissingSecretFields {
     }
 
     /**
-     * Returns whether a secret field resolves the problem. If the plan says that no password is needed, the plan is
-     * wrong instead.
+     * Returns whether entering a secret resolves the problem. It does not if the plan says that no password is needed,
+     * because then that setting must be corrected.
      */
     static boolean isSecretProblem(Problem problem) {
-        return MissingInput.isMissingSecret(problem) && !MissingInput.isNotExpectedByPlan(problem);
+        return MissingInputProblems.isMissingSecret(problem) && !MissingInputProblems.isNotExpectedByPlan(problem);
     }
 
     /** Returns whether the last check was incomplete because of a missing secret. */
@@ -106,7 +107,10 @@ final class MissingSecretFields {
         return blocked;
     }
 
-    /** Returns whether a secret has been edited since, so that another check could give a different result. */
+    /**
+     * Returns whether a secret has been edited since the last check, so that another check could give a different
+     * result.
+     */
     boolean wasEdited() {
         return edited;
     }

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks for the recovery kit's passphrase and verifies it against the existing kit before the run starts. A changed plan
- * must be written to the kit, and the run would reach that step only after the node has joined.
+ * Asks for the recovery kit's passphrase and verifies it against the existing kit before the run starts. The changed
+ * plan must be written to the kit, and the run would detect a wrong passphrase only after the node has joined.
  */
 final class RecoveryPassphrasePrompt {
     static final String PATH = "growth.passphrase";
@@ -76,7 +76,7 @@ final class RecoveryPassphrasePrompt {
         });
     }
 
-    /** Cancels the verification, so that nothing starts whatever its result. */
+    /** Cancels the verification, so that the run does not start even if the passphrase is correct. */
     void stop() {
         verification.ifPresent(BackgroundTask::cancel);
         verification = Optional.empty();
@@ -87,7 +87,7 @@ final class RecoveryPassphrasePrompt {
         field().markTouched();
     }
 
-    /** Discards the input when no run was started, because it may be wrong. */
+    /** Discards the entered passphrase when no run was started, because the passphrase may be wrong. */
     void clear() {
         input.clear();
     }

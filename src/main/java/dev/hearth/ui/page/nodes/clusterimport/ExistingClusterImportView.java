@@ -5,8 +5,8 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.clusterimport.ImportView;
-import dev.hearth.ui.clusterimport.ImportViewModel;
+import dev.hearth.ui.clusterimport.ImportMethodView;
+import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
@@ -29,7 +29,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Asks for the address and SSH access of a cluster not created by Hearth, then shows what was found there. */
-public final class ExistingClusterImportView implements ImportView {
+public final class ExistingClusterImportView implements ImportMethodView {
     private final ExistingClusterImportViewModel model;
     private final Texts texts;
     private final VBox form = new CachingVBox(9);
@@ -158,7 +158,7 @@ public final class ExistingClusterImportView implements ImportView {
         if (result.adoption().isCreatedByHearth()) {
             lines.add(new IconText(Icon.OK, "h-done", texts.get("adoption.own")));
         }
-        result.problems().forEach(problem -> lines.add(ImportView.problemNode(problem, texts)));
+        result.problems().forEach(problem -> lines.add(ImportMethodView.problemNode(problem, texts)));
         lines.add(new IconText(
                 Icon.UNTOUCHED,
                 "h-accent",
@@ -185,7 +185,7 @@ public final class ExistingClusterImportView implements ImportView {
     }
 
     @Override
-    public ImportViewModel viewModel() {
+    public ImportMethodViewModel viewModel() {
         return model;
     }
 }

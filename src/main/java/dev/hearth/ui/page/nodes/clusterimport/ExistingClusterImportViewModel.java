@@ -2,11 +2,11 @@
 package dev.hearth.ui.page.nodes.clusterimport;
 
 import dev.hearth.application.ImportCluster;
-import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraft.Ssh;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.network.Ipv4;
@@ -14,8 +14,8 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Preflight;
-import dev.hearth.ui.clusterimport.ClusterImport;
-import dev.hearth.ui.clusterimport.ImportViewModel;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow;
+import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.page.nodes.editor.NodeEditorPorts;
@@ -33,7 +33,7 @@ import javafx.beans.value.ObservableValue;
  * Imports a cluster not created by Hearth by inspecting one of its servers and generating a plan. It uses its own
  * draft, and going back keeps the input. Used only on the FX thread.
  */
-public final class ExistingClusterImportViewModel implements ImportViewModel {
+public final class ExistingClusterImportViewModel implements ImportMethodViewModel {
     private final PageContext context;
     private final ImportCluster importCluster;
     private final ClusterStore clusterStore;
@@ -42,7 +42,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
     private final FieldModel name;
     private final AsyncValue<Inspection> inspection;
     private final AsyncValue<List<Node>> servers;
-    private final ClusterImport clusterImport;
+    private final ClusterImportWorkflow clusterImport;
 
     /**
      * The result of the inspection.
@@ -50,7 +50,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
      * @param spec empty if the plan is incomplete
      * @param problems what the plan lacks, and which operations this cluster does not support
      */
-    public record Inspection(AdoptionResult adoption, Optional<ClusterSpec> spec, List<Problem> problems) {
+    public record Inspection(ClusterImportResult adoption, Optional<ClusterSpec> spec, List<Problem> problems) {
         public Inspection {
             problems = List.copyOf(problems);
         }
@@ -77,7 +77,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
                         .ifPresent(result -> nodes.field("nodes.host")
                                 .textProperty()
                                 .set(result.getFirst().host())));
-        this.clusterImport = new ClusterImport(context, nodes.hostKeyCheck(), clusterStore);
+        this.clusterImport = new ClusterImportWorkflow(context, nodes.hostKeyCheck(), clusterStore);
         nodes.onEnter();
     }
 
@@ -122,13 +122,13 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
                 }
             });
         } catch (ProblemException e) {
-            throw new IllegalStateException("it was checked", e);
+            throw new IllegalStateException("The node settings are invalid although they passed validation", e);
         }
     }
 
     private Inspection inspect(ClusterDraft initialDraft) throws ProblemException, InterruptedException {
         clusterStore.requireNameAvailable(initialDraft.name());
-        AdoptionResult adoption = importCluster.discover(initialDraft);
+        ClusterImportResult adoption = importCluster.discover(initialDraft);
         ValidationResult checked = ClusterDraftValidator.validate(adoption.draft());
         return new Inspection(
                 adoption,
@@ -173,7 +173,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
         nodes.secrets().clear();
     }
 
-    /** Passes the entered secrets to the pages of the generated plan. */
+    /** Passes the secrets entered in this dialog to the Nodes page of the imported cluster. */
     public void transferSecrets(NodesViewModel target, ClusterDraft savedDraft) {
         nodes.secrets().copyDefaultsTo(target.secrets());
         nodes.secrets().clear();
@@ -212,7 +212,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
         return servers.stateProperty();
     }
 
-    public ClusterImport arrival() {
+    public ClusterImportWorkflow arrival() {
         return clusterImport;
     }
 

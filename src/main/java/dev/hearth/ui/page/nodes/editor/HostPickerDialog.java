@@ -139,7 +139,8 @@ public final class HostPickerDialog {
         if (model.isPartialScan()) {
             rows.add(Labels.wrapping(texts.get("look.part"), "h-small", "h-muted"));
         }
-        // A user who pastes hosts already knows them and does not need this hint.
+        // Omit the hint about enabling SSH on missing machines if the user has pasted hosts, because that user already
+        // knows their machines.
         if (candidates.stream().noneMatch(candidate -> candidate.source() == Source.PASTED)) {
             rows.add(Labels.wrapping(texts.get("hosts.missing"), "h-small", "h-muted"));
         }

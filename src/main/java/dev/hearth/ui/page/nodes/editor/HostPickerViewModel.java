@@ -266,7 +266,10 @@ public final class HostPickerViewModel {
         candidates.set(List.copyOf(found));
     }
 
-    /** Adds a host unless it is listed already, so that a duplicate appears where the user entered it. */
+    /**
+     * Adds a host unless it is listed already. Pasted hosts are added first, so a host that is also found elsewhere
+     * stays listed as pasted.
+     */
     private void addCandidate(List<Candidate> found, Source source, SshHost host) {
         if (found.stream()
                 .noneMatch(candidate -> candidate.host().host().equals(host.host())
@@ -316,7 +319,8 @@ public final class HostPickerViewModel {
         List<SshHost> picked = candidates.stream().map(Candidate::host).toList();
         ClusterDraft draft = context.draft().get();
         List<Node> allNodes = new ArrayList<>(draft.nodes());
-        // If hosts are already entered, the settings common to the new ones may not apply to them.
+        // Derive default SSH settings from the new hosts only if no host was entered before, because those settings may
+        // not apply to existing nodes.
         Ssh defaults = allNodes.stream().allMatch(node -> node.host().isBlank())
                 ? mergeDefaults(draft.ssh(), picked)
                 : draft.ssh();
@@ -368,8 +372,8 @@ public final class HostPickerViewModel {
     }
 
     /**
-     * Applies OpenSSH's own defaults where the SSH configuration has no value, regardless of the defaults of the other
-     * nodes.
+     * Fills in OpenSSH's own defaults (port, key file, no jump host) where the SSH configuration has no value, so that
+     * the host does not inherit different defaults from the other nodes.
      */
     private static SshHost withOpenSshDefaults(SshHost host, Ssh defaults) {
         boolean byKey = defaults.login().isBlank() || defaults.login().equals("key");
@@ -402,8 +406,8 @@ public final class HostPickerViewModel {
     }
 
     /**
-     * Returns the alias if it is a valid Kubernetes node name, otherwise the name of the replaced node or the next free
-     * name.
+     * Returns the host's SSH alias if it is a valid Kubernetes node name, otherwise the name of the empty node that the
+     * host fills, or the next free name.
      */
     private static String nodeName(SshHost host, Node slot, List<Node> allNodes) {
         String alias = host.alias().toLowerCase(Locale.ROOT);

@@ -7,14 +7,14 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import java.util.List;
 
 /**
- * The part of the draft that the Nodes page edits, as recorded for undo.
+ * The section of the draft that the Nodes page edits, as recorded for undo.
  *
- * @param decisions the decisions about nodes
+ * @param decisions the preflight findings that the user has accepted or chosen to remediate on nodes
  */
 public record NodesUndoState(Ssh ssh, List<Node> nodes, PreflightDecisions decisions) {
     /**
-     * Drops the decisions about a machine that was removed or replaced, so that they do not apply to another one with
-     * the same name.
+     * Drops the preflight decisions about a machine that was removed or replaced, so that they do not apply to another
+     * machine with the same name.
      */
     static NodesUndoState dropStaleDecisions(NodesUndoState previous, NodesUndoState current) {
         PreflightDecisions remaining = current.decisions();

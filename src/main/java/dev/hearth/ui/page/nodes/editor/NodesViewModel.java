@@ -10,7 +10,7 @@ import dev.hearth.port.Preflight;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.UndoHistory;
-import dev.hearth.ui.hostkey.HostKeyCheck;
+import dev.hearth.ui.hostkey.HostKeyConfirmation;
 import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeDraftEdits;
 import dev.hearth.ui.page.nodes.ssh.NodeSecrets;
@@ -53,7 +53,7 @@ public final class NodesViewModel implements PageModel {
     private final SshOverrideStore overrides;
     private final UndoHistory<NodesUndoState> history;
     private final SimpleBooleanProperty overriding = new SimpleBooleanProperty(false);
-    private final HostKeyCheck hostKeyCheck;
+    private final HostKeyConfirmation hostKeyCheck;
     private final SshKeyFileCheck keyFiles;
     private final SshAgentKeys agentKeys;
     private final HostPickerViewModel hostPicker;
@@ -87,7 +87,7 @@ public final class NodesViewModel implements PageModel {
         history.onBeforeRestore((oldValue, newValue) -> overrides.onNodesChanged(oldValue.nodes(), newValue.nodes()));
         model.onExternalChange((oldValue, newValue) -> overrides.onNodesChanged(oldValue.nodes(), newValue.nodes()));
         model.onOpened(this::reloadEditor);
-        this.hostKeyCheck = new HostKeyCheck(editorPorts.hosts(), "host-key");
+        this.hostKeyCheck = new HostKeyConfirmation(editorPorts.hosts(), "host-key");
         this.keyFiles = new SshKeyFileCheck(context, editorPorts.hosts());
         this.agentKeys = new SshAgentKeys(context, editorPorts.ssh());
         this.hostPicker = new HostPickerViewModel(
@@ -162,7 +162,7 @@ public final class NodesViewModel implements PageModel {
         return primaryText.getReadOnlyProperty();
     }
 
-    /** Starts an empty cluster with three servers. The user can remove some. */
+    /** Adds three servers if the draft has no nodes yet. The user can remove some. */
     @Override
     public void onEnter() {
         if (model.get().nodes().isEmpty()) {
@@ -250,8 +250,8 @@ public final class NodesViewModel implements PageModel {
     }
 
     /**
-     * Allows advancing if the preflight checks passed, and otherwise navigates to the blocking problem. If they are not
-     * current, runs them and advances automatically on success.
+     * Allows advancing if the preflight checks passed, and otherwise navigates to the blocking problem. If the results
+     * are out of date, runs the checks and advances automatically on success.
      */
     @Override
     public boolean onPrimaryAction() {
@@ -302,7 +302,7 @@ public final class NodesViewModel implements PageModel {
         return secrets;
     }
 
-    public HostKeyCheck hostKeyCheck() {
+    public HostKeyConfirmation hostKeyCheck() {
         return hostKeyCheck;
     }
 
@@ -402,7 +402,7 @@ public final class NodesViewModel implements PageModel {
                                                 : "nodes.check-and-next"));
     }
 
-    /** Returns the ports of this editor, for a dialog that edits nodes in a draft of its own. */
+    /** Returns the dependencies of this editor, so that a dialog can create another editor for a draft of its own. */
     public NodeEditorPorts ports() {
         return editorPorts;
     }

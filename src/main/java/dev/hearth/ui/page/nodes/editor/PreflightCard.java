@@ -121,8 +121,8 @@ public final class PreflightCard extends CachingVBox {
     }
 
     /**
-     * Focuses the control that resolves the first blocking finding, or the re-check button if it can only be fixed on
-     * the machine.
+     * Focuses the control that resolves the first blocking finding, or the re-check button if the finding can only be
+     * fixed on the machine.
      */
     public void focusFirst() {
         List<Finding> unresolved = model.isResultCurrent() ? model.unresolvedFindings() : List.of();
@@ -135,7 +135,9 @@ public final class PreflightCard extends CachingVBox {
                 .requestFocus();
     }
 
-    /** Finds the finding's matrix cell, its own or the all-nodes checkbox, or its remediation button. */
+    /**
+     * Finds the control for a finding: its matrix cell, its per-node or all-nodes checkbox, or its remediation button.
+     */
     private Optional<Node> findControl(Finding finding) {
         return Stream.concat(
                         Stream.of("finding-" + finding.id(), "accept-" + finding.id(), "accept-all-" + finding.check()),
@@ -221,7 +223,8 @@ public final class PreflightCard extends CachingVBox {
                             ? "preflight.open.should"
                             : shouldFix == 0 ? "preflight.open.blocking" : "preflight.open",
                     Map.of("blocking", String.valueOf(blocking), "should", String.valueOf(shouldFix)));
-            // The count is per node, while the list below groups nodes with the same result into one row.
+            // Findings are counted per node, while the list below groups nodes with the same result into one row. If
+            // the two numbers differ, the headline says so.
             boolean grouped = model.unresolvedFindings().stream()
                             .map(Finding::check)
                             .distinct()

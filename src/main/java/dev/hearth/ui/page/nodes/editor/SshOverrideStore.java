@@ -27,7 +27,7 @@ final class SshOverrideStore {
     }
 
     /**
-     * A node's stashed overrides.
+     * The SSH overrides of a node that are set aside while it uses the defaults.
      *
      * @param shown whether the override fields are shown, even if they are empty
      */
@@ -68,8 +68,8 @@ final class SshOverrideStore {
     }
 
     /**
-     * Adjusts the indexes after the node list changed. The common prefix and suffix are kept; the rest counts as
-     * removed and inserted.
+     * Adjusts the indexes after the node list changed. Nodes that are the same at the start and at the end of both
+     * lists keep their state; those in between count as removed and inserted.
      */
     void onNodesChanged(List<Node> previous, List<Node> updated) {
         int commonPrefix = 0;

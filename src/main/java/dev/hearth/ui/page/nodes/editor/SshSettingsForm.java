@@ -65,7 +65,8 @@ public final class SshSettingsForm extends CachingVBox {
         SshAgentKeyList agent = new SshAgentKeyList(prefix.replace('.', '-') + "-agent", model.agentKeys(), texts);
         agent.visibleProperty()
                 .bind(Bindings.createBooleanBinding(() -> login.getValue().equals("agent"), login));
-        // Shown if the key has a passphrase, or if one was entered before, so that it can be cleared.
+        // The passphrase field is shown if the key is protected, or if a passphrase was entered before, so that it can
+        // be cleared.
         passphrase
                 .visibleProperty()
                 .bind(byKey.and(Bindings.createBooleanBinding(

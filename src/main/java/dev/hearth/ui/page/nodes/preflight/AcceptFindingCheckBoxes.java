@@ -20,8 +20,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Checkboxes that accept a check's findings: one for all affected nodes, plus one per node if they differ or the user
- * expands them. Either way, one ID per node is recorded.
+ * Checkboxes with which the user accepts the findings of a check: one for all affected nodes, plus one per node if only
+ * some are accepted or the user expands them. In both cases, the acceptance is recorded separately for each node.
  */
 final class AcceptFindingCheckBoxes extends CachingVBox {
     private final PreflightViewModel model;

@@ -28,7 +28,7 @@ public final class CheckResultRow extends CachingVBox {
     private final Texts texts;
     private final Label statusIcon = new Label();
     private final FlowPane chips = new FlowPane(12, 4);
-    /** Referenced here and registered weakly, because the draft outlives this view. */
+    /** Held in a field and registered as a weak listener, because the draft outlives this view. */
     private final InvalidationListener draftListener = changed -> show();
 
     private boolean detailsShown;
@@ -53,7 +53,7 @@ public final class CheckResultRow extends CachingVBox {
                         detailsShown = expanded;
                         show();
                     });
-            // The button is taller than its line.
+            // Negative margins keep the button from making its line taller.
             HBox.setMargin(button, new Insets(-5, 0, -5, 0));
             header.getChildren().add(button);
         }
@@ -81,8 +81,8 @@ public final class CheckResultRow extends CachingVBox {
     }
 
     /**
-     * Creates the chip for nodes with the same result. It includes the value if that is the same on all of them and no
-     * problem text repeats it.
+     * Creates the chip (a small status label) for nodes with the same result. It includes the measured value if that is
+     * the same on all of the nodes and no problem text already shows it.
      */
     private Label groupChip(List<Finding> findings) {
         Finding first = findings.getFirst();

@@ -31,8 +31,8 @@ final class FindingDetailPane extends CachingVBox {
     /**
      * Creates the pane.
      *
-     * @param findings findings of one check whose problems differ only in their values; each value is shown, and the
-     *     rest once
+     * @param findings findings of one check whose problems differ only in their measured values; every value is shown,
+     *     and the common text only once
      * @param affectsAllNodes whether every node is affected
      */
     FindingDetailPane(List<Finding> findings, boolean affectsAllNodes, PreflightViewModel model, Texts texts) {
@@ -101,8 +101,8 @@ final class FindingDetailPane extends CachingVBox {
     }
 
     /**
-     * Hides a row while Hearth is to remediate the findings, because the user then needs neither to accept nor to fix
-     * them.
+     * Hides a row while automatic remediation is selected for the findings, because the user then needs neither to
+     * accept nor to fix them.
      */
     private static Node hideWhenRemediated(Node row, List<Finding> findings, PreflightViewModel model) {
         row.visibleProperty()

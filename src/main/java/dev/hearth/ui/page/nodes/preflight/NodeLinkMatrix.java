@@ -25,8 +25,9 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows the connectivity between each pair of nodes, rated by word, icon and background and backed by measurements. If
- * space is short, only the icon and round-trip time remain, and the rest moves to a tooltip.
+ * Shows the connectivity between each pair of nodes. Each cell rates the link with a word, an icon and a background
+ * colour, and shows the measurements. If space is short, only the icon and round-trip time remain, and the rest moves
+ * to a tooltip.
  */
 public final class NodeLinkMatrix extends CachingVBox {
     /**

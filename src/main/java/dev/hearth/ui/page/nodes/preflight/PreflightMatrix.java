@@ -57,7 +57,7 @@ public final class PreflightMatrix extends GridPane {
 
     private final ColumnConstraints nameColumn = new ColumnConstraints();
     private final FlowPane legend = new FlowPane(12, 2);
-    /** Referenced here and registered weakly, because the draft outlives this view. */
+    /** Held in a field and registered as a weak listener, because the draft outlives this view. */
     private final InvalidationListener draftListener = changed -> show();
 
     private Optional<Finding> expanded = Optional.empty();
@@ -93,7 +93,7 @@ public final class PreflightMatrix extends GridPane {
                     columnWidth(findings.stream()
                             .filter(finding -> finding.node().equals(node))
                             .toList()));
-            // A Group takes the bounds of its rotated content.
+            // Wrap the header in a Group, whose layout bounds account for the rotation.
             add(new Group(header), columnWidths.size(), 0);
         }
         // Leave a grid row below each check for the expanded detail.

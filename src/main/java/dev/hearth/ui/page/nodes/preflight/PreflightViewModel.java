@@ -14,7 +14,7 @@ import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.hostkey.HostKeyCheck;
+import dev.hearth.ui.hostkey.HostKeyConfirmation;
 import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
 import dev.hearth.ui.page.nodes.ssh.SshProblemFields;
 import dev.hearth.ui.wizard.BackgroundTask;
@@ -39,7 +39,7 @@ public final class PreflightViewModel {
 
     private final PageContext context;
     private final DraftModel model;
-    private final HostKeyCheck hostKeyCheck;
+    private final HostKeyConfirmation hostKeyCheck;
     private final FindingFieldMapper fields;
     private final Preflight checks;
     private Optional<BackgroundTask> running = Optional.empty();
@@ -47,7 +47,7 @@ public final class PreflightViewModel {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NONE);
 
     public PreflightViewModel(
-            PageContext context, HostKeyCheck hostKeyCheck, SshProblemFields fields, Preflight checks) {
+            PageContext context, HostKeyConfirmation hostKeyCheck, SshProblemFields fields, Preflight checks) {
         this.checks = checks;
         this.context = context;
         this.model = context.draft();
@@ -55,7 +55,7 @@ public final class PreflightViewModel {
         this.fields = new FindingFieldMapper(fields);
         state.addListener((observable, oldValue, newValue) -> publishProblems());
         model.draftProperty().addListener((observable, oldValue, newValue) -> publishProblems());
-        // A run changes the nodes and remediates findings, so the report no longer applies.
+        // Invalidate the report after a run, because a run changes the nodes and remediates findings.
         model.lastRunProperty()
                 .addListener((observable, oldValue, newValue) ->
                         state.set(new State(state.get().phase(), state.get().report(), Optional.empty())));
@@ -120,7 +120,10 @@ public final class PreflightViewModel {
         }
     }
 
-    /** Returns whether the last report applies to the current draft. Decisions made since do not invalidate it. */
+    /**
+     * Returns whether the last report applies to the current draft. Accepting findings or selecting remediations
+     * afterwards does not invalidate the report.
+     */
     public boolean isResultCurrent() {
         return state.get().phase() == Phase.FINISHED
                 && state.get().checkedSpec().isPresent()
@@ -226,7 +229,9 @@ public final class PreflightViewModel {
                 draft -> draft.withDecisions(draft.decisions().toggleRemediations(List.of(remediation.id()), enabled)));
     }
 
-    /** Returns why the draft's machines cannot be built on, or empty if their checks passed. */
+    /**
+     * Returns the problem that prevents building on the draft's machines, or empty if their preflight checks passed.
+     */
     public Optional<Problem> findBlocker() {
         Problem unchecked = Problem.blocking(ProblemCode.CHECKS_OPEN, Map.of()).withField(FindingFieldMapper.CHECKS);
         return !isResultCurrent()
@@ -319,8 +324,8 @@ public final class PreflightViewModel {
         }
 
         /**
-         * Groups the findings by status, worst first. Those that can block the build are further split by value and
-         * decision.
+         * Groups the findings by status, worst first. Findings that can block the build are further split by their
+         * measured value and by the user's decision about them.
          */
         public List<List<Finding>> groupByResult(PreflightDecisions decisions) {
             Map<String, List<Finding>> buckets = new LinkedHashMap<>();

@@ -25,7 +25,7 @@ import javafx.scene.layout.HBox;
  * the remediation.
  */
 final class RemediationOfferRows extends CachingVBox {
-    /** The number of lines shown while collapsed. A single extra line is shown instead of being collapsed. */
+    /** The number of lines shown while collapsed. If only one more line would be hidden, all lines are shown. */
     private static final int COLLAPSED_LINES = 3;
 
     private final PreflightViewModel model;
@@ -33,7 +33,7 @@ final class RemediationOfferRows extends CachingVBox {
     private final String title;
     private final Map<RemediationOffer, Row> rows = new LinkedHashMap<>();
     private final Set<RemediationOffer> expanded = new HashSet<>();
-    /** Referenced here and registered weakly, because the draft outlives this view. */
+    /** Held in a field and registered as a weak listener, because the draft outlives this view. */
     private final InvalidationListener draftListener = changed -> show();
 
     /**

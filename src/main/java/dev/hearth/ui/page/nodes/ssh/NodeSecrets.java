@@ -111,12 +111,15 @@ public final class NodeSecrets {
         stored.addAll(wanted.keySet());
     }
 
-    /** Copies the secrets of the node at this index to those of another draft that has the node at the same index. */
+    /**
+     * Copies the per-node secrets at this index to the secrets of another draft, which must have the same node at the
+     * same index.
+     */
     public void copyOverridesTo(int node, NodeSecrets target) {
         target.overridesOf(node).putAll(overridesOf(node));
     }
 
-    /** Copies the default secrets to those of another draft. */
+    /** Copies the default secrets to the secrets of another draft. */
     public void copyDefaultsTo(NodeSecrets target) {
         target.defaults.putAll(defaults);
     }
@@ -144,7 +147,7 @@ public final class NodeSecrets {
 
         private final String field;
 
-        @SuppressWarnings("ImmutableEnumChecker") // a stateless method reference
+        @SuppressWarnings("ImmutableEnumChecker") // Immutable in practice, because it is a stateless method reference.
         private final Function<String, SecretRef> ref;
 
         Kind(String field, Function<String, SecretRef> ref) {
@@ -152,7 +155,7 @@ public final class NodeSecrets {
             this.ref = ref;
         }
 
-        /** Returns the last segment of its field's path. */
+        /** Returns the last segment of the path of this secret's input field. */
         public String field() {
             return field;
         }

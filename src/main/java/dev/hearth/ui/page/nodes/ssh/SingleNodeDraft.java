@@ -6,8 +6,8 @@ import dev.hearth.domain.cluster.ClusterDraft.Node;
 import java.util.List;
 
 /**
- * Builds a draft that contains a single node. SSH access to a node does not depend on the rest of the plan, which may
- * be far from complete.
+ * Builds a draft that contains a single node, so that the node's SSH settings can be validated on their own. SSH access
+ * to a node does not depend on the rest of the plan, which may be far from complete.
  */
 public final class SingleNodeDraft {
     /** An arbitrary valid network. */

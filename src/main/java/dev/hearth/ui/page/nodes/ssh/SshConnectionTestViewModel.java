@@ -11,7 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHosts;
-import dev.hearth.ui.hostkey.HostKeyCheck;
+import dev.hearth.ui.hostkey.HostKeyConfirmation;
 import dev.hearth.ui.wizard.BackgroundTask;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ public final class SshConnectionTestViewModel {
 
     private final PageContext context;
     private final RemoteHosts remoteHosts;
-    private final HostKeyCheck hostKeyCheck;
+    private final HostKeyConfirmation hostKeyCheck;
     private final SshProblemFields problemFields;
     private final ObservableMap<String, NodeConnectionStatus> states = FXCollections.observableHashMap();
     private final Map<String, SshAccess> testedAccess = new HashMap<>();
@@ -44,7 +44,10 @@ public final class SshConnectionTestViewModel {
     private record RunningTest(BackgroundTask work, NodeConnectionStatus previousStatus) {}
 
     public SshConnectionTestViewModel(
-            PageContext context, HostKeyCheck hostKeyCheck, SshProblemFields problemFields, RemoteHosts remoteHosts) {
+            PageContext context,
+            HostKeyConfirmation hostKeyCheck,
+            SshProblemFields problemFields,
+            RemoteHosts remoteHosts) {
         this.remoteHosts = remoteHosts;
         this.context = context;
         this.hostKeyCheck = hostKeyCheck;
@@ -62,8 +65,8 @@ public final class SshConnectionTestViewModel {
     }
 
     /**
-     * Returns the node as it would be built, even if another page is incomplete. Empty if the node itself is
-     * incomplete.
+     * Returns the validated settings of a node, even if the input on another page is incomplete. Empty if the node's
+     * own input is incomplete.
      */
     public Optional<NodeSpec> spec(int index) {
         ClusterDraft draft = context.draft().get();
@@ -96,7 +99,7 @@ public final class SshConnectionTestViewModel {
                 node.name(), new RunningTest(work, states.getOrDefault(node.name(), NodeConnectionStatus.UNTESTED)));
         testedAccess.put(node.name(), node.access());
         setStatus(node.name(), NodeConnectionStatus.of(NodeConnectionStatus.State.TESTING));
-        // If the host key was rejected, the connection attempt fails before login and reports the reason.
+        // Connect even if the user rejected the host key: the attempt then fails before login and reports the reason.
         hostKeyCheck.ensureTrusted(List.of(node), work, trusted -> work.run(() -> connect(node, work)));
     }
 

@@ -25,7 +25,10 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  */
 public final class SshKeyFileCheck {
     public static final String DEFAULT_KEY = "~/.ssh/id_ed25519";
-    /** A placeholder. Only the passphrase is specific to a node, and the check does not need it. */
+    /**
+     * A placeholder reference. The passphrase is the only node-specific input, and checking the key file does not need
+     * it.
+     */
     private static final SecretRef UNUSED_PASSPHRASE = SecretRef.keyPassphrase("any");
 
     private final PageContext context;

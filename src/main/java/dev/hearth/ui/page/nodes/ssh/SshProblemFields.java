@@ -6,7 +6,7 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.draft.MissingInputProblems;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -68,7 +68,7 @@ public final class SshProblemFields {
                 Stream.of(settingPath(index, "login", node.ssh().login()));
             case SUDO_PASSWORD_WRONG, SUDO_PASSWORD_MISSING ->
                 Stream.of(
-                        MissingInput.isNotExpectedByPlan(problem)
+                        MissingInputProblems.isNotExpectedByPlan(problem)
                                 ? settingPath(index, "sudo", node.ssh().sudo())
                                 : secretPath(index, node, NodeSecrets.Kind.SUDO));
             case SUDO_NOT_ALLOWED, SUDO_NEEDS_TERMINAL, SUDO_MISSING, SSH_NO_SHELL, SSH_CHANNEL_REFUSED ->

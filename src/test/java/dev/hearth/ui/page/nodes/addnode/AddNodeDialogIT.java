@@ -69,9 +69,7 @@ class AddNodeDialogIT {
             scene.getRoot().applyCss();
             Label advice = (Label) scene.lookup("#growth-quorum");
             assertEquals(
-                    QuorumText.of(new Quorum(3), TEXTS),
-                    advice.getText(),
-                    "Hearth proposes nothing that it would warn of");
+                    QuorumText.of(new Quorum(3), TEXTS), advice.getText(), "the default role causes no quorum warning");
             model.nodes().field("nodes.role").textProperty().set("server");
             assertEquals(QuorumText.of(new Quorum(4), TEXTS), advice.getText());
         });
@@ -109,7 +107,8 @@ class AddNodeDialogIT {
         type(stage, "ssh-sudo-password");
         fire(stage, "growth-next");
         fire(stage, "growth-next");
-        assertEquals("growth-passphrase", focused(stage), "that of all nodes stands there already");
+        assertEquals(
+                "growth-passphrase", focused(stage), "the sudo password shared by all nodes has already been entered");
         adapters.accessProblem = Optional.empty();
         type(stage, "growth-passphrase");
         assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
@@ -121,7 +120,8 @@ class AddNodeDialogIT {
         fire(stage, "growth-next");
         assertEquals("git-token", focused(stage));
         assertFalse(
-                Fx.get(() -> stage.getScene().lookup("#growth-next").isDisabled()), "it joins without the repository");
+                Fx.get(() -> stage.getScene().lookup("#growth-next").isDisabled()),
+                "the node can join without access to the repository");
         takeScreenshot(window, stage, "cluster-add-later");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
         Fx.run(stage::close);
@@ -155,7 +155,10 @@ class AddNodeDialogIT {
         assertEquals(
                 PageId.RUN,
                 Fx.get(() -> window.session.wizard().currentProperty().get()));
-        assertEquals(4, Fx.get(() -> adapters.store.saved.getLast().nodes().size()), "it can be tried again");
+        assertEquals(
+                4,
+                Fx.get(() -> adapters.store.saved.getLast().nodes().size()),
+                "the node stays in the plan so that the run can be retried");
         Fx.run(() -> window.session.wizard().navigateTo(PageId.CLUSTER));
         assertEquals(
                 refused ? 3 : 4,
@@ -223,7 +226,7 @@ class AddNodeDialogIT {
 
     /** For a finding that can only be fixed on the machine, the focus moves to the re-check button. */
     @Test
-    void nextFocusesBlockingFinding() {
+    void nextButtonFocusesBlockingFinding() {
         FakeAdapters adapters = new FakeAdapters();
         Fx.run(() -> {
             PageContext context = new PageContext(

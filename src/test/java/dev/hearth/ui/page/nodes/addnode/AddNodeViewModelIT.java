@@ -112,7 +112,7 @@ class AddNodeViewModelIT {
                 .promptProperty()
                 .get()
                 .ifPresent(question -> question.answer().accept(true)));
-        fxThread.await("the checks are over", () -> {
+        fxThread.await("the preflight checks have finished", () -> {
             model.nodes()
                     .hostKeyCheck()
                     .promptProperty()
@@ -131,9 +131,9 @@ class AddNodeViewModelIT {
                 "192.168.5.14",
                 fxThread.get(
                         () -> model.nodes().field("nodes.host").textProperty().get()),
-                "the first free address after the others");
+                "the default is the first free address after the existing nodes");
         fxThread.await(
-                "somebody is there",
+                "the SSH port responds",
                 () -> model.sshReachabilityProperty()
                         .getValue()
                         .equals(Optional.of(LocalNetwork.TcpProbeResult.State.OPEN)));
@@ -159,13 +159,13 @@ class AddNodeViewModelIT {
                 () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
         assertEquals(0, model.review().existingNodeChangeCount());
         assertEquals("", model.review().restartedWorkloads());
         assertTrue(model.dryRunProperty().getValue().count("node4") > 0);
-        assertEquals(3, draft.get().nodes().size(), "nothing is changed before it is begun");
+        assertEquals(3, draft.get().nodes().size(), "the draft is unchanged until the run starts");
         fxThread.run(model::next);
         assertEquals(
                 List.of(OperationType.GROWTH),
@@ -174,7 +174,7 @@ class AddNodeViewModelIT {
         assertEquals(
                 List.of("node1", "node2", "node3", "node4"),
                 draft.get().nodes().stream().map(ClusterDraft.Node::name).toList(),
-                "no key takes it out of the plan");
+                "undo does not remove the node from the plan");
         assertEquals(
                 RunEvent.Outcome.READY,
                 adapters.useCases()
@@ -192,7 +192,7 @@ class AddNodeViewModelIT {
                 () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         fxThread.run(model::next);
         adapters.clusters().save(draft.get());
@@ -238,7 +238,7 @@ class AddNodeViewModelIT {
     void blocksWhileClusterIsDegraded() {
         adapters.homelab().setPower("node2", false);
         fxThread.await(
-                "the cluster sees it",
+                "the cluster reports the offline node",
                 () -> adapters.useCases()
                         .checkHealth()
                         .check(draft.spec().orElseThrow())
@@ -283,7 +283,7 @@ class AddNodeViewModelIT {
     }
 
     @Test
-    void opensRemediatedFirewallsForNewNode() throws Exception {
+    void extendsFirewallRulesAddedByHearthToNewNode() throws Exception {
         adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         fxThread.run(() -> draft.edit(current ->
                 current.withDecisions(current.decisions().toggleRemediations(List.of("node2/net.fw"), true))));
@@ -306,10 +306,10 @@ class AddNodeViewModelIT {
         assertEquals(
                 List.of(),
                 fxThread.get(() -> model.nodes().preflight().unresolvedFindings()),
-                "it does not get in yet, and that is left to Hearth already");
+                "the firewall still blocks the new node, but its remediation is already selected");
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         assertEquals(0, model.review().existingNodeChangeCount());
         assertEquals(
@@ -352,7 +352,7 @@ class AddNodeViewModelIT {
                 () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         assertTrue(model.review().existingNodeChangeCount() > 0);
         assertEquals("DaemonSet kube-system/kube-vip-ds", model.review().restartedWorkloads());
@@ -368,14 +368,14 @@ class AddNodeViewModelIT {
     }
 
     @Test
-    void stopsFollowingRunsAfterItsRunIsAbandoned() throws Exception {
+    void ignoresLaterRunsAfterAddNodeRunIsAbandoned() throws Exception {
         type("nodes.role", "agent");
         runChecks();
         fxThread.run(
                 () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         fxThread.run(model::next);
         adapters.clusters().save(draft.get());

@@ -62,7 +62,7 @@ class AddNodeWithoutGitIT {
     }
 
     @Test
-    void joinsNodeAndLeavesGitStepsToRepair() throws Exception {
+    void joinsNodeAndPostponesGitStepsUntilNextRepair() throws Exception {
         for (NodeSpec node : draft.spec().orElseThrow().nodes()) {
             adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
@@ -76,7 +76,7 @@ class AddNodeWithoutGitIT {
         model.onStart(started::add);
         fxThread.run(() -> model.nodes().field("nodes.role").textProperty().set("agent"));
         fxThread.run(model::next);
-        fxThread.await("the checks are over", () -> {
+        fxThread.await("the preflight checks have finished", () -> {
             model.nodes()
                     .hostKeyCheck()
                     .promptProperty()
@@ -88,7 +88,7 @@ class AddNodeWithoutGitIT {
                 () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
         fxThread.run(model::next);
         fxThread.await(
-                "it was looked what changes",
+                "the dry run has finished",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
         assertEquals(
@@ -98,7 +98,7 @@ class AddNodeWithoutGitIT {
         assertEquals(Optional.empty(), started.getFirst().plan().ordinal(PlatformStepIds.REPOSITORY));
         assertTrue(
                 started.getFirst().plan().ordinal(PlatformStepIds.RECOVERY_KIT).isPresent(),
-                "the kit holds the plan with the node");
+                "the recovery kit is updated with the plan that includes the node");
         assertEquals(RunEvent.Outcome.READY, run(started.getFirst()));
         adapters.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
         assertEquals(

@@ -88,7 +88,7 @@ class MissingSecretFieldsTest {
                 model.nodes().preflight().unresolvedFindings().stream()
                         .map(Finding::node)
                         .toList(),
-                "the look at them would be refused later");
+                "the existing nodes are reported now, because the dry run would later fail to access them");
         assertEquals(List.of("ssh.sudo-password"), requestedFields());
         assertEquals(
                 Optional.of(ProblemCode.SUDO_PASSWORD_MISSING),
@@ -110,7 +110,9 @@ class MissingSecretFieldsTest {
         assertEquals(Step.REVIEW, model.stepProperty().getValue());
         model.cancel();
         assertEquals(
-                "of all", clusterNodes.field("ssh.sudo-password").textProperty().get(), "nobody has to type it again");
+                "of all",
+                clusterNodes.field("ssh.sudo-password").textProperty().get(),
+                "the password is kept, so the user need not enter it again");
     }
 
     @Test
@@ -119,7 +121,7 @@ class MissingSecretFieldsTest {
         adapters.accessProblem = Optional.of(SUDO);
         model.next();
         assertEquals(List.of("ssh.sudo-password", RecoveryPassphrasePrompt.PATH), requestedFields());
-        assertEquals(List.of(), model.problemsProperty().getValue(), "a field stands for it");
+        assertEquals(List.of(), model.problemsProperty().getValue(), "an input field is shown instead of the problem");
         assertFalse(model.canContinue());
         type("of all");
         assertTrue(model.canContinue());
@@ -129,7 +131,7 @@ class MissingSecretFieldsTest {
         assertEquals(
                 List.of(ProblemCode.OTHERS_WOULD_CHANGE),
                 model.problemsProperty().getValue().stream().map(Problem::code).toList(),
-                "it is seen now");
+                "the repeated dry run finds the changes to other nodes");
         assertEquals(List.of(), started);
     }
 }

@@ -96,7 +96,7 @@ class RecoveryPassphrasePromptIT {
                 Optional.of(ProblemCode.KIT_PASSPHRASE_WRONG),
                 prompt.field().problemProperty().get().map(Problem::code));
         prompt.field().textProperty().set("four words of mine");
-        assertTrue(prompt.isRequired(), "it stays to be seen what was typed");
+        assertTrue(prompt.isRequired(), "the field stays visible after the passphrase is typed");
         prompt.verify(() -> verified.add("right"));
         assertEquals(List.of("right"), verified);
     }

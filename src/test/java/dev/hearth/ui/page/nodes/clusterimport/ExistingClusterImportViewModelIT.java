@@ -12,7 +12,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.clusterimport.ClusterImport.Imported;
+import dev.hearth.ui.clusterimport.ClusterImportWorkflow.Imported;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.hostkey.HostKeyPrompt;
 import dev.hearth.ui.hostkey.UnconfirmedHostKey;
@@ -66,7 +66,7 @@ class ExistingClusterImportViewModelIT {
         assertTrue(model.busyProperty().getValue());
         hostKeyQuestion().answer().accept(true);
         assertTrue(hasResult());
-        assertEquals(List.of(), adapters.store.saved, "nothing is kept before somebody wants it");
+        assertEquals(List.of(), adapters.store.saved, "nothing is saved until the user opens the cluster");
         model.open();
         assertEquals(
                 List.of("node2", "node3"),
@@ -204,7 +204,7 @@ class ExistingClusterImportViewModelIT {
         model.lookUp();
         assertTrue(
                 model.nodes().field("nodes.address").problemProperty().get().isPresent(),
-                "a name needs an address beside it");
+                "a host name also requires an IP address");
         assertEquals(0, adapters.adoptionCount);
     }
 }

@@ -39,7 +39,7 @@ class HostPasteIT {
     }
 
     @Test
-    void pastedHostListOpensPickerAndSingleHostIsEntered() {
+    void pastingOpensPickerForHostListButNotForSingleHost() {
         Fx.run(() -> {
             window.session.openNew(UiSamples.draft());
             window.session.wizard().navigateTo(PageId.NODES);

@@ -49,18 +49,16 @@ class HostPickerDialogIT {
             window.session.nodes().hostPicker().open("");
         });
         assertEquals(0, countLabels(stage, "look.part"));
-        assertEquals(
-                1,
-                countLabels(stage, "hosts.missing"),
-                "an SSH server that is off is switched on at the machine itself");
+        assertEquals(1, countLabels(stage, "hosts.missing"), "the hint about enabling SSH on the machine is shown");
         assertEquals(
                 "Add nodes",
                 Fx.get(() -> ((Labeled) stage.getScene().lookup("#hosts-take")).getText()),
-                "none is a number that nobody adds");
+                "the button shows no count while nothing is selected");
         Fx.run(() -> ((ButtonBase) stage.getScene().lookup("#hosts-look")).fire());
         Screenshots.settle(stage);
         assertEquals(1, countLabels(stage, "look.part"));
-        assertEquals(1, countLabels(stage, "hosts.missing"), "one may be missing among those that were found");
+        assertEquals(
+                1, countLabels(stage, "hosts.missing"), "the hint stays, because the scan may have missed a machine");
         // Move the focus out of the text area, because its caret blinks.
         Fx.run(() -> window.session.view().requestFocus());
         Screenshots.write(stage.getScene(), "nodes-hosts-part", Theme.LIGHT);

@@ -38,7 +38,7 @@ class HostPickerViewModelTest {
     void pastedHostsFillEmptyNodesAndShareCommonSettings() {
         nodes.onEnter();
         picker.open("pi@192.168.1.11:2222\npi@192.168.1.12:2222\n\npi@192.168.1.13:2222\npi@192.168.1.14:2222\n");
-        assertEquals(4, picker.selectedProperty().get().size(), "what was pasted is wanted");
+        assertEquals(4, picker.selectedProperty().get().size(), "pasted hosts are selected automatically");
         picker.addSelected();
         assertEquals(
                 List.of("node1", "node2", "node3", "node4"),
@@ -56,25 +56,27 @@ class HostPickerViewModelTest {
     }
 
     @Test
-    void configuredHostKeepsAliasAndSshSettings() {
+    void hostFromSshConfigKeepsAliasAndSettings() {
         adapters.ssh.addHost(PI);
         adapters.ssh.addHost(new SshHost("router", "192.168.1.1", "", "", "", "", false));
         draft.set(UiSamples.draft());
         picker.open("");
-        assertTrue(picker.selectedProperty().get().isEmpty(), "the user says which");
+        assertTrue(
+                picker.selectedProperty().get().isEmpty(),
+                "hosts from the SSH configuration are not selected automatically");
         picker.setSelected(PI, true);
         picker.addSelected();
         Node added = draft.get().nodes().getLast();
         assertEquals(
                 new Node("pi4", "192.168.1.21", "", "server", "", new Ssh("pi", "2222", "key", "~/.ssh/pi", "", "")),
                 added);
-        assertEquals("", draft.get().ssh().port(), "the others are reached as before");
+        assertEquals("", draft.get().ssh().port(), "the SSH settings of the other nodes are unchanged");
         assertEquals("admin", draft.get().ssh().user());
         assertFalse(picker.openProperty().getValue());
     }
 
     @Test
-    void configuredHostUsesOpenSshDefaultsForUnsetValues() {
+    void hostFromSshConfigUsesOpenSshDefaultsForUnsetValues() {
         SshHost far = new SshHost("far", "10.0.0.21", "pi", "2222", "~/.ssh/far", "gate@10.0.0.1", false);
         SshHost near = new SshHost("near", "192.168.1.22", "pi", "", "", "", false);
         adapters.ssh.addHost(far);
@@ -92,7 +94,7 @@ class HostPickerViewModelTest {
                 draft.get().nodes().stream().map(Node::ssh).toList());
         picker.open("pi@192.168.1.23");
         picker.addSelected();
-        assertEquals(Ssh.empty(), draft.get().nodes().getLast().ssh(), "a line that was pasted is as all");
+        assertEquals(Ssh.empty(), draft.get().nodes().getLast().ssh(), "a pasted host uses the default SSH settings");
     }
 
     @Test
@@ -115,7 +117,7 @@ class HostPickerViewModelTest {
         assertEquals(
                 Source.PASTED,
                 picker.candidatesProperty().get().getFirst().source(),
-                "whoever is there twice stands where he was written");
+                "a host that is both pasted and scanned is listed as pasted");
         assertEquals(List.of(new SshHostList.InvalidLine(2, "what?")), picker.invalidLines());
     }
 
@@ -139,7 +141,9 @@ class HostPickerViewModelTest {
         draft.open(UiSamples.draft());
         deferred.hostPicker().open("ann@pi1.lan\nann@pi2.lan");
         deferred.hostPicker().addSelected();
-        assertTrue(deferred.hostPicker().openProperty().getValue(), "a click on another button comes too early");
+        assertTrue(
+                deferred.hostPicker().openProperty().getValue(),
+                "the picker stays open while host names are being resolved");
         deferred.reset();
         draft.open(UiSamples.draft().withName("other"));
         pending.forEach(Runnable::run);
@@ -166,7 +170,8 @@ class HostPickerViewModelTest {
                 picker.candidatesProperty().get().stream()
                         .map(value -> value.host().host())
                         .toList());
-        assertEquals(3, draft.occupancyProperty().get().sshDevices().size(), "the map shows them too");
+        assertEquals(
+                3, draft.occupancyProperty().get().sshDevices().size(), "the subnet map shows the scanned hosts too");
         assertFalse(picker.scanningProperty().getValue());
         assertFalse(picker.isPartialScan());
 
@@ -175,10 +180,10 @@ class HostPickerViewModelTest {
         draft.edit(value -> value.withNetwork(
                 new ClusterDraft.Network("192.168.0.0/16", lan.gateway(), lan.dns(), "", "", "", "", "")));
         picker.toggleScan();
-        assertTrue(picker.isPartialScan(), "that is said");
+        assertTrue(picker.isPartialScan(), "the scan is reported as partial");
         assertTrue(
                 scanned.contains(Ipv4.of("192.168.1.160")) && !scanned.contains(Ipv4.of("192.168.7.160")),
-                "who is near this computer is asked");
+                "only addresses near the workstation are scanned");
     }
 
     @Test

@@ -132,7 +132,7 @@ class NodeCheckCancellationTest {
         started.countDown();
         try {
             new CountDownLatch(1).await();
-            throw new AssertionError("nobody counts it down");
+            throw new AssertionError("The latch is never released");
         } catch (InterruptedException e) {
             interrupted.countDown();
             throw e;

@@ -124,11 +124,11 @@ class NodesViewModelIT {
         assertEquals(
                 "raspberry",
                 nodes.field("nodes.ssh.sudo-password").textProperty().get(),
-                "it stays with its node");
+                "the password stays with its node");
     }
 
     @Test
-    void nextDuringChecksAdvancesOnSuccess() {
+    void advancesAfterSuccessfulChecksIfNextWasPressedMeanwhile() {
         List<String> navigations = new ArrayList<>();
         nodes.onReady(() -> navigations.add("next"));
         adapters.preflight = spec -> {
@@ -336,9 +336,12 @@ class NodesViewModelIT {
                 nodes.protectedKeysProperty().get(), "/locked"));
     }
 
-    /** The checkboxes on the subnet map and in the preflight findings record the same decision. */
+    /**
+     * Marking a device as the user's own on the subnet map and accepting its IP conflict in the preflight findings
+     * record the same decision.
+     */
     @Test
-    void deviceMarkedOnMapIsAcceptedInPreflight() {
+    void ipConflictAcceptedOnSubnetMapIsAcceptedInPreflight() {
         Finding taken = new Finding(
                 "ip.vip.free",
                 "",
@@ -414,7 +417,7 @@ class NodesViewModelIT {
         nodes.onReady(() -> navigations.add("next"));
         adapters.preflight = spec -> UiSamples.passingReport();
         assertFalse(nodes.onPrimaryAction());
-        assertEquals(List.of("next"), navigations, "the nodes were looked at again");
+        assertEquals(List.of("next"), navigations, "the preflight checks ran again");
     }
 
     @Test
@@ -447,7 +450,7 @@ class NodesViewModelIT {
                 2,
                 same.groupByResult(PreflightDecisions.NONE.toggleAccepted(List.of("node3/res.mem"), true))
                         .size(),
-                "one is accepted, the other is not");
+                "an accepted and an unaccepted finding are not grouped");
         assertEquals(List.of(List.of(low, lower)), mixed.groupByProblem());
         assertFalse(mixed.hasHiddenValues());
         assertEquals(

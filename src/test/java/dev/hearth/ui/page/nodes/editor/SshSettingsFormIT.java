@@ -50,7 +50,7 @@ class SshSettingsFormIT {
         assertTrue(
                 Fx.get(() -> page.localToScene(page.getLayoutBounds())
                         .contains(choice.localToScene(choice.getLayoutBounds()))),
-                "it is scrolled to");
+                "the focused choice is scrolled into view");
         Screenshots.write(stage.getScene(), "nodes-sudo-asks", Theme.LIGHT);
 
         Fx.run(() -> {

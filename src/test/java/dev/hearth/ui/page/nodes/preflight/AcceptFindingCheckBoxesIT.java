@@ -35,7 +35,7 @@ class AcceptFindingCheckBoxesIT {
     private static final Set<String> MEMORY = Set.of("node1/res.mem", "node2/res.mem", "node3/res.mem");
 
     @Test
-    void acceptsForAllNodesAndExpandsMixedSelection() {
+    void acceptsForAllNodesAndShowsPerNodeCheckBoxesWhenTheyDiffer() {
         SessionFixture window =
                 Fx.get(() -> SessionFixture.create(createAdapters()).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
@@ -51,8 +51,8 @@ class AcceptFindingCheckBoxesIT {
                 Fx.get(() -> stage.getScene().getRoot().lookupAll(".label").stream()
                         .anyMatch(label ->
                                 ((Label) label).getText().equals("Should fix or accept: 5. Counted per node."))),
-                "there are two rows below");
-        assertFalse(exists(stage, "accept-node1-res-mem"), "one tick stands for the three");
+                "the headline says that it counts per node, because the list has only two rows");
+        assertFalse(exists(stage, "accept-node1-res-mem"), "one checkbox covers all three nodes");
         fire(stage, "accept-all-res-mem");
         assertEquals(MEMORY, accepted(window));
         fire(stage, "accept-all-res-mem");
@@ -72,7 +72,9 @@ class AcceptFindingCheckBoxesIT {
 
         fire(stage, "preflight-run");
         Screenshots.settle(stage);
-        assertTrue(exists(stage, "accept-node1-res-mem"), "what differs is shown without being asked for");
+        assertTrue(
+                exists(stage, "accept-node1-res-mem"),
+                "per-node checkboxes are expanded automatically when they differ");
         fire(stage, "accept-all-res-mem");
         assertEquals(MEMORY, accepted(window));
         assertTrue(checkBox(stage, "accept-node1-res-mem").isSelected());
@@ -80,7 +82,7 @@ class AcceptFindingCheckBoxesIT {
     }
 
     @Test
-    void nextFocusesFirstBlockingFinding() {
+    void nextButtonFocusesFirstBlockingFinding() {
         SessionFixture window =
                 Fx.get(() -> SessionFixture.create(createAdapters()).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
@@ -99,7 +101,7 @@ class AcceptFindingCheckBoxesIT {
                 .draft()
                 .edit(draft -> draft.withNodes(draft.nodes().subList(0, 2))));
         Fx.run(() -> window.session.view().focus(FindingFieldMapper.CHECKS));
-        assertEquals("preflight-run", focused(stage), "what was found is of other machines");
+        assertEquals("preflight-run", focused(stage), "the findings are stale, because the node list has changed");
         Fx.run(stage::close);
     }
 

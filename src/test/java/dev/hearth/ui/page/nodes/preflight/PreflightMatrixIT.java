@@ -60,7 +60,7 @@ class PreflightMatrixIT {
         assertEquals(
                 scroll.getViewportBounds().getWidth(),
                 Fx.get(() -> scroll.getContent().getLayoutBounds().getWidth()),
-                "nothing is beside it");
+                "the matrix needs no horizontal scrolling");
         assertEquals(List.of(), Fx.get(() -> ClippingCheck.findClipped(window.session.view())));
         ButtonBase finding = (ButtonBase) stage.getScene().lookup("#finding-node2-res-disk");
         assertEquals(ContentDisplay.GRAPHIC_ONLY, finding.getContentDisplay());
@@ -70,7 +70,7 @@ class PreflightMatrixIT {
         assertEquals(
                 scroll.getViewportBounds().getWidth(),
                 Fx.get(() -> scroll.getContent().getLayoutBounds().getWidth()),
-                "nor when one is unfolded");
+                "the matrix needs no horizontal scrolling with an expanded finding");
         Fx.run(stage::close);
     }
 

@@ -81,13 +81,14 @@ class RemediationOfferRowsIT {
                 Fx.get(() -> ((ButtonBase) stage.getScene().lookup("#mend-old-vip-node2-old-vip"))
                         .getText()
                         .startsWith("Undo")),
-                "both say so");
-        assertTrue(!isBlocked(window), "nothing else stops the build");
+                "both buttons for this remediation show it as selected");
+        assertTrue(!isBlocked(window), "nothing else blocks the build");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
         assertEquals(
                 List.of("node2: Hearth will fix it", "Cluster: Hearth will fix it", "node2: Hearth will fix it"),
                 chips(stage));
-        assertEquals(0, countFixInstructions(stage), "nobody is told to do what Hearth does");
+        assertEquals(
+                0, countFixInstructions(stage), "no manual instructions are shown for findings that Hearth will fix");
 
         fire(stage, "mend-old-vip-node2-old-vip");
         assertEquals(Set.of("node2/net.fw"), selectedRemediations(window));
@@ -106,17 +107,23 @@ class RemediationOfferRowsIT {
         fire(stage, "finding-node2-net-fw");
         assertTrue(
                 Fx.get(() -> ((ScrollPane) stage.getScene().lookup("#preflight-scroll")).getVvalue() > 0),
-                "it is brought into sight");
+                "the expanded finding is scrolled into view");
         fire(stage, "finding-node2-old-vip");
         Screenshots.takeInBothThemes(stage, "nodes-matrix-finding", window.session.view()::show);
-        assertEquals(null, Fx.get(() -> stage.getScene().lookup("#accept-node2-net-fw")), "one at a time");
+        assertEquals(
+                null,
+                Fx.get(() -> stage.getScene().lookup("#accept-node2-net-fw")),
+                "only one finding is expanded at a time");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
         fire(stage, "mend-old-vip-node2-old-vip");
         assertEquals("Hearth will fix it", buttonText(stage, "finding-node2-old-vip"));
         assertEquals("Hearth will fix it", buttonText(stage, "finding-cluster-ip-vip-free"));
         assertTrue(!isBlocked(window));
         fire(stage, "finding-node2-old-vip");
-        assertEquals(null, Fx.get(() -> stage.getScene().lookup("#preflight-matrix-detail")), "pressed again it folds");
+        assertEquals(
+                null,
+                Fx.get(() -> stage.getScene().lookup("#preflight-matrix-detail")),
+                "pressing the finding again collapses it");
     }
 
     private static String buttonText(Stage stage, String id) {

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.Components;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.RecoveryStorage;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.health.LocalKubeconfig;
+import dev.hearth.provision.health.NodeIdentityCheck;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Binds the adapters to one cluster, in the form that steps and plan factories take. For use cases only. */
+public final class ClusterScopedAdapters {
+    private static final int API_PORT = 6443;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Adapters adapters;
+
+    ClusterScopedAdapters(Adapters adapters) {
+        this.adapters = adapters;
+    }
+
+    Instant now() {
+        return adapters.clock().instant();
+    }
+
+    Path kubeconfig(String cluster) throws ProblemException {
+        return adapters.kubeconfig(cluster);
+    }
+
+    StepPorts forSteps(ClusterSpec spec) throws ProblemException {
+        return new StepPorts(
+                adapters.nodeAccess().hosts(),
+                adapters.apis(),
+                adapters.artifacts(spec.name()),
+                adapters.network(),
+                adapters.kubeconfigs(),
+                kubeconfig(spec.name()));
+    }
+
+    /** Like {@link #forSteps}, after verifying that the nodes of the plan belong to this cluster. */
+    StepPorts forVerifiedCluster(ClusterSpec spec) throws ProblemException, InterruptedException {
+        StepPorts ports = forSteps(spec);
+        NodeIdentityCheck.requireSameCluster(spec, ports);
+        return ports;
+    }
+
+    /**
+     * Returns the DNS credential tester, Git access and recovery storage that steps use. An existing deploy key is
+     * looked up in the cluster that the given spec describes, not the one in the stored plan.
+     */
+    DnsGitAndRecoveryPorts externalServices(ClusterSpec spec) throws ProblemException {
+        FindDeployKey deployKeys = new FindDeployKey(this, adapters.clusters());
+        return new DnsGitAndRecoveryPorts(
+                adapters.dnsCredentialTests(),
+                adapters.git((target, folder) -> deployKeys.inCluster(target, spec)),
+                recoveryStorage(spec));
+    }
+
+    RecoveryStorage recoveryStorage(ClusterSpec spec) throws ProblemException {
+        return new RecoveryStorage(
+                adapters.recoveryKits(),
+                adapters.secrets(),
+                adapters.clusters().folder(spec.name()),
+                adapters.verificationCache(),
+                adapters.sealingKeyBits());
+    }
+
+    /** Opens the API at the VIP. A missing kubeconfig is fetched from a server first. */
+    KubernetesApi openApi(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return adapters.apis()
+                .open(spec.addresses().vip().toString(), LocalKubeconfig.loadOrFetch(spec, forSteps(spec), now()));
+    }
+
+    /**
+     * Returns whether the API server port is open at the VIP or on any server, which shows that k3s is running. The
+     * check needs no SSH credentials, and the nodes of a new cluster refuse the connection immediately.
+     */
+    boolean isApiPortOpen(ClusterSpec spec) throws InterruptedException {
+        for (Ipv4 address : Stream.concat(
+                        Stream.of(spec.addresses().vip()),
+                        spec.servers().stream().map(NodeSpec::address))
+                .toList()) {
+            if (adapters.network().probeTcp(address, API_PORT, CONNECT_TIMEOUT).state()
+                    == LocalNetwork.TcpProbeResult.State.OPEN) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the k3s and component versions that are in effect for the cluster. */
+    Releases releases(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return adapters.artifacts(spec.name()).loadReleases(spec.sources());
+    }
+
+    /** Like {@link #releases}, but does not depend on the plan's mirror being reachable. */
+    Releases upstreamReleases(String cluster) throws ProblemException, InterruptedException {
+        return adapters.artifacts(cluster).loadReleases(DownloadSources.upstream());
+    }
+
+    Releases newestReleases(ClusterSpec spec, Releases current) throws ProblemException, InterruptedException {
+        return adapters.artifacts(spec.name()).newestReleases(spec.sources(), current);
+    }
+
+    /**
+     * Like {@link #releases}, but returns the versions bundled with this Hearth release if the cluster no longer exists
+     * on any server.
+     */
+    Releases releasesForBuild(ClusterSpec spec) throws ProblemException, InterruptedException {
+        Releases current = releases(spec);
+        Releases newest = newestReleases(spec, current);
+        return newest.equals(current) || isApiPortOpen(spec) || !isClusterAbsent(spec) ? current : newest;
+    }
+
+    /**
+     * Returns whether no server has cluster data. Returns false if a server cannot be queried, because that server may
+     * have the data.
+     */
+    private boolean isClusterAbsent(ClusterSpec spec) throws InterruptedException {
+        try {
+            StepPorts ports = forSteps(spec);
+            for (NodeSpec server : spec.servers()) {
+                if (K3sTokens.readAll(ports.shell(server)).isPresent()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (ProblemException e) {
+            return false;
+        }
+    }
+
+    void pinReleases(ClusterSpec spec, Releases releases) throws ProblemException {
+        adapters.artifacts(spec.name()).recordReleases(spec.sources(), releases);
+    }
+
+    /** Prepares a plan that installs software of the given versions. */
+    PreparedPlan prepareInstall(ClusterSpec spec, Releases releases, Plan plan, OperationType operation)
+            throws ProblemException, InterruptedException {
+        List<ComponentInfo> components =
+                operation.appliesClusterPlan() ? Components.ALL.describe(spec, releases) : List.of();
+        return new PreparedPlan(spec, releases, newestReleases(spec, releases), plan, operation, components);
+    }
+
+    /** Prepares a plan that downloads nothing. */
+    PreparedPlan prepareMaintenance(ClusterSpec spec, Plan plan, OperationType operation)
+            throws ProblemException, InterruptedException {
+        return new PreparedPlan(spec, upstreamReleases(spec.name()), plan).withOperation(operation);
+    }
+}

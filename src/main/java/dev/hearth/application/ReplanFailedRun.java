@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+
+/**
+ * Creates a new plan for the operation of a failed run from a changed spec, for example after the user has chosen a
+ * remediation.
+ */
+public final class ReplanFailedRun {
+    private final BuildCluster build;
+    private final RepairCluster repair;
+    private final RotateSealingKey rotateKey;
+    private final UpgradeCluster upgrade;
+
+    public ReplanFailedRun(
+            BuildCluster build, RepairCluster repair, RotateSealingKey rotateKey, UpgradeCluster upgrade) {
+        this.build = build;
+        this.repair = repair;
+        this.rotateKey = rotateKey;
+        this.upgrade = upgrade;
+    }
+
+    public PreparedPlan plan(OperationType operation, ClusterSpec spec) throws ProblemException, InterruptedException {
+        return switch (operation) {
+            case REPAIR -> repair.plan(spec);
+            case SEALING_KEY -> rotateKey.plan(spec);
+            case UPGRADE -> upgrade.plan(spec);
+            default -> build.plan(spec).withOperation(operation);
+        };
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.port.Preflight;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the preconditions of a command, and aborts it with {@link ExitCodes#FINDINGS} before it changes anything if
+ * one is not met.
+ */
+record CommandPreconditions(Terminal terminal) {
+    /** If a problem is present, prints it and aborts the command. */
+    void refuseIf(Optional<Problem> problem) throws CommandAbortedException {
+        refuseIfAny(problem.stream().toList());
+    }
+
+    void refuseIfAny(List<Problem> problems) throws CommandAbortedException {
+        problems.forEach(terminal::printProblem);
+        if (!problems.isEmpty()) {
+            throw new CommandAbortedException(ExitCodes.FINDINGS);
+        }
+    }
+
+    /**
+     * Refuses a destructive command unless the user confirmed it with the name of the cluster or node. A dry run needs
+     * no confirmation.
+     *
+     * @param entered the value of {@code --confirm}, or null
+     */
+    void requireConfirmation(@Nullable String entered, String name, boolean dryRun) throws CommandAbortedException {
+        if (!dryRun) {
+            refuseIf(OperationPreconditions.checkConfirmation(entered, name));
+        }
+    }
+
+    /**
+     * Prints the unresolved preflight findings and aborts the command if there are any. Findings with the status
+     * {@code SHOULD_FIX} also stop the command until the plan file accepts them, so that they cannot be overlooked.
+     */
+    void requirePreflight(Preflight.Report report, ClusterSpec spec) throws CommandAbortedException {
+        List<Preflight.Finding> unresolved = report.unresolved(spec.decisions());
+        for (Preflight.Finding finding : unresolved) {
+            if (finding.problem() != null) {
+                terminal.printProblem(finding.problem());
+            }
+            if (finding.status() == Preflight.Status.SHOULD_FIX) {
+                finding.acceptanceIds().forEach(id -> terminal.printMessage("cli.accept", Map.of("id", id)));
+            }
+        }
+        terminal.printRemediations(unresolved.stream()
+                .flatMap(finding -> finding.offers().stream())
+                .distinct()
+                .toList());
+        if (!terminal.isJson() || !unresolved.isEmpty()) {
+            terminal.printMessage(
+                    unresolved.isEmpty() ? "cli.checks.ok" : "cli.checks.open",
+                    Map.of(
+                            "count",
+                            String.valueOf(unresolved.size()),
+                            "checks",
+                            String.valueOf(report.findings().size())));
+        }
+        if (!unresolved.isEmpty()) {
+            throw new CommandAbortedException(ExitCodes.FINDINGS);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.network;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The DHCP range to configure on the router so that it never assigns one of the cluster's IPs.
+ *
+ * @param current the current range
+ * @param recommended the recommended range; equal to the current one if no change is needed
+ */
+public record DhcpRangeAdvice(AddressRange current, AddressRange recommended) {
+
+    /**
+     * Recommends the largest part of the current range that contains no cluster IPs (VIP, pool, Traefik, nodes) and no
+     * reserved IPs. Ties go to the lowest part.
+     *
+     * @return empty if there is no DHCP range or nothing of it remains
+     */
+    public static Optional<DhcpRangeAdvice> of(AddressPlan plan) {
+        AddressRange current = plan.lan().dhcp();
+        if (current == null) {
+            return Optional.empty();
+        }
+        List<AddressRange> parts =
+                current.intersection(plan.lan().subnet().hosts()).stream().toList();
+        for (AddressClaim claim : AddressClaims.of(plan).list()) {
+            switch (claim.owner().kind()) {
+                case VIP, POOL, TRAEFIK, NODE, RESERVED ->
+                    parts = parts.stream()
+                            .flatMap(part -> part.minus(claim.addresses()).stream())
+                            .toList();
+                default -> {}
+            }
+        }
+        return parts.stream()
+                .max(Comparator.comparingLong(AddressRange::size)
+                        .thenComparing(AddressRange::first, Comparator.reverseOrder()))
+                .map(recommended -> new DhcpRangeAdvice(current, recommended));
+    }
+
+    public boolean requiresChange() {
+        return !current.equals(recommended);
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Messages in the k3s journal that indicate a failure that waiting will not resolve (docs/facts.md, Messages). */
+public enum K3sFatalLogPattern {
+    MEMORY_CGROUP("failed to find memory cgroup", ProblemCode.K3S_NO_MEMORY_CGROUP),
+    KMSG("failed to create kubelet: open /dev/kmsg", ProblemCode.K3S_NO_KMSG),
+    CLOCK("certificate has expired or is not yet valid", ProblemCode.K3S_CLOCK_WRONG),
+    SAN("certificate is valid for", ProblemCode.K3S_SAN_MISSING),
+    CA_HASH("token CA hash does not match", ProblemCode.K3S_TOKEN_OF_OTHER_CLUSTER),
+    DUPLICATE_NAME("duplicate node name found", ProblemCode.K3S_NODE_NAME_TAKEN),
+    NODE_PASSWORD("Node password rejected", ProblemCode.K3S_NODE_PASSWORD_REJECTED),
+    CRITICAL_CONFIG("critical configuration value mismatch", ProblemCode.K3S_FLAGS_DIFFER),
+    OTHER_TOKEN("bootstrap data already found and encrypted with different token", ProblemCode.K3S_TOKEN_CHANGED),
+    REMOVED_MEMBER("data-dir used by this member must be removed", ProblemCode.K3S_MEMBER_REMOVED),
+    NOT_MEMBER("not a member of the etcd cluster", ProblemCode.K3S_NOT_MEMBER),
+    PORT_TAKEN("bind: address already in use", ProblemCode.K3S_PORT_TAKEN),
+    NO_SPACE("no space left on device", ProblemCode.K3S_DISK_FULL),
+    NO_LAYERS("snapshotter cannot be enabled", ProblemCode.K3S_FILE_SYSTEM);
+
+    private final String fragment;
+    private final ProblemCode code;
+
+    K3sFatalLogPattern(String fragment, ProblemCode code) {
+        this.fragment = fragment;
+        this.code = code;
+    }
+
+    /** Returns the problem indicated by the most recent matching line. */
+    public static Optional<Problem> findCause(String node, String journal) {
+        List<String> lines = journal.lines().toList().reversed();
+        for (String line : lines) {
+            for (K3sFatalLogPattern signature : values()) {
+                if (line.contains(signature.fragment)) {
+                    return Optional.of(Problem.blocking(signature.code, Map.of("node", node))
+                            .withDetail(truncate(line)));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String truncate(String line) {
+        return line.length() > 600 ? line.substring(0, 600) : line;
+    }
+}

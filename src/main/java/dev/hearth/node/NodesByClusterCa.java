@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Groups nodes by the fingerprint of their cluster CA, to find out which of them belong to the same cluster. No single
+ * node can be trusted to have the right CA, because a first server that lost its data initializes a new cluster with a
+ * new CA when it starts.
+ */
+public final class NodesByClusterCa {
+    /** Node names by CA fingerprint. */
+    private final Map<String, List<String>> nodesByCa = new LinkedHashMap<>();
+
+    public NodesByClusterCa add(String node, NodeFacts.ExistingK3s k3s) {
+        k3s.caFingerprint()
+                .ifPresent(caFingerprint -> nodesByCa
+                        .computeIfAbsent(caFingerprint, key -> new ArrayList<>())
+                        .add(node));
+        return this;
+    }
+
+    public boolean isUnanimous() {
+        return nodesByCa.size() < 2;
+    }
+
+    /** Returns the CA that the most nodes use, or empty if there is a tie or no node has one. */
+    public Optional<String> findMostCommon() {
+        int maxCount = nodesByCa.values().stream().mapToInt(List::size).max().orElse(0);
+        List<String> leaders = nodesByCa.keySet().stream()
+                .filter(caFingerprint -> count(caFingerprint) == maxCount)
+                .toList();
+        return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
+    }
+
+    public int count(String caFingerprint) {
+        return nodesByCa.getOrDefault(caFingerprint, List.of()).size();
+    }
+
+    /** Lists the nodes with their abbreviated CA fingerprints, for the user to compare. */
+    @Override
+    public String toString() {
+        return nodesByCa.entrySet().stream()
+                .map(entry -> String.join(", ", entry.getValue()) + ": CA "
+                        + entry.getKey()
+                                .substring(0, Math.min(12, entry.getKey().length())))
+                .collect(Collectors.joining("; "));
+    }
+}

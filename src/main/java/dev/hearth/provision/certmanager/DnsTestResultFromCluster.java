@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.provision.certmanager.DnsTestResultStore.TestResult;
+import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
+import dev.hearth.provision.cluster.ExistingClusterReader;
+import dev.hearth.provision.context.StepPorts;
+import java.util.Optional;
+
+/**
+ * Derives a DNS credential test result from an existing cluster. This is for a computer that has never run the test,
+ * for example because another computer built the cluster. A Ready staging certificate proves that its solver
+ * configuration works, so that configuration is not tested again.
+ */
+record DnsTestResultFromCluster(ClusterSpec spec, StepPorts ports) {
+    /**
+     * Returns a test result if the cluster shows that the credential works.
+     *
+     * @param credential empty in a dry run without a credential, in which case only the domain and provider settings
+     *     are compared
+     */
+    Optional<TestResult> find(StepContext context, String domain, DnsProvider provider, Optional<Secret> credential)
+            throws InterruptedException {
+        return new ExistingClusterReader(spec, ports).query(context, objects -> {
+            Optional<LiveObject> certificate =
+                    objects.get(CertManagerManifests.STAGING).filter(found -> confirms(found, domain, provider));
+            Optional<LiveObject> controller = objects.get(CertManagerManifests.CONTROLLER);
+            boolean sameCredential = objects.get(AcmeIssuerManifests.CREDENTIAL)
+                    .filter(found -> SealDnsCredentialStep.containsCredential(found, provider, credential))
+                    .isPresent();
+            return sameCredential && certificate.isPresent()
+                    ? controller.map(found -> new TestResult(
+                            LocalizableMessage.words(CertManagerManifests.STAGING, "Ready=True"),
+                            CertManagerManifests.usesPublicResolvers(found)))
+                    : Optional.empty();
+        });
+    }
+
+    private static boolean confirms(LiveObject certificate, String domain, DnsProvider provider) {
+        return certificate.stringMap("spec").getOrDefault("dnsNames", "").equals("[*." + domain + "]")
+                && AcmeIssuerManifests.solverIdentity(provider)
+                        .equals(certificate
+                                .stringMap("metadata", "annotations")
+                                .get(CertManagerManifests.SOLVER_ANNOTATION))
+                && certificate
+                        .condition("Ready")
+                        .filter(ready -> ready.isTrue() && ready.observedGeneration() >= certificate.generation())
+                        .isPresent();
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.step;
+
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.port.ArtifactRepository;
+import dev.hearth.port.TransferListener;
+import java.util.Locale;
+
+/** Formats the progress and the result of file transfers. */
+public final class TransferMessages {
+    private TransferMessages() {}
+
+    public static TransferListener progress(StepContext context) {
+        return (bytes, total) -> context.reportProgress(
+                total > 0 ? (double) bytes / total : 0,
+                total > 0
+                        ? MessageKey.MEGABYTES_TRANSFERRED.of(megabytes(bytes), megabytes(total))
+                        : LocalizableMessage.verbatim(megabytes(bytes) + " MB"));
+    }
+
+    public static LocalizableMessage evidence(ArtifactRepository.CachedFile file) {
+        return LocalizableMessage.list(
+                LocalizableMessage.words("sha256", file.sha256().substring(0, 12), describe(file.checksumSource())),
+                megabytes(file.size()) + " MB");
+    }
+
+    public static LocalizableMessage describe(ArtifactRepository.ChecksumSource source) {
+        return switch (source) {
+            case PINNED -> MessageKey.CHECKSUM_PINNED.of();
+            case PUBLISHED -> MessageKey.CHECKSUM_PUBLISHED.of();
+            case FIRST_SEEN -> MessageKey.CHECKSUM_FIRST_SEEN.of();
+        };
+    }
+
+    private static String megabytes(long bytes) {
+        return String.format(Locale.ROOT, "%.1f", bytes / 1e6);
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.dryrun;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepFact;
+import dev.hearth.engine.plan.StepId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Decides whether an interrupted build resumes on the machines that it started on. Those machines need no preflight
+ * checks, because the build's steps report their problems.
+ *
+ * @param satisfiedBefore the steps that were satisfied when the build was interrupted, with their evidence; empty if it
+ *     was not interrupted
+ * @param lastDryRun the result of the last complete dry run
+ */
+public record ResumedBuildCheck(Map<StepId, StepEvidence> satisfiedBefore, Optional<DryRunResult> lastDryRun) {
+    public static final ResumedBuildCheck NONE = new ResumedBuildCheck(Map.of(), Optional.empty());
+
+    public ResumedBuildCheck withDryRun(Optional<DryRunResult> dryRun) {
+        return new ResumedBuildCheck(satisfiedBefore, dryRun);
+    }
+
+    public boolean usesSameMachines(ClusterSpec spec) {
+        return spec.nodes().stream().allMatch(this::usesSameMachines);
+    }
+
+    private boolean usesSameMachines(NodeSpec node) {
+        StepId connectStep = StepId.of(node.name() + "/" + WellKnownStepIds.CONNECT);
+        // A node that cannot be connected to needs no preflight checks: its connect step reports the failure and blocks
+        // the build.
+        boolean connected = lastDryRun
+                .filter(result -> result.satisfied().containsKey(connectStep))
+                .isPresent();
+        boolean started = lastDryRun
+                .filter(result ->
+                        DryRunResult.isInstallStarted(result.satisfied().keySet(), node.name()))
+                .isPresent();
+        boolean sameDestination = satisfiedBefore
+                .getOrDefault(connectStep, StepEvidence.NONE)
+                .facts()
+                .contains(new StepFact.SshConnection(node.access().destination()));
+        boolean wiped = connected && !started && DryRunResult.isInstallStarted(satisfiedBefore.keySet(), node.name());
+        return started || (lastDryRun.isPresent() && !connected) || (sameDestination && !wiped);
+    }
+}

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the last run that built a cluster in the journal of all its runs. */
+final class LastBuildFinder {
+    private LastBuildFinder() {}
+
+    /**
+     * Returns the last build whose end is recorded in the journal, if any. Interrupted runs and runs that only changed
+     * a node are ignored, because they verify nothing.
+     */
+    static Optional<RunState> find(Plan plan, List<JournalEntry> entries) {
+        List<JournalEntry> run = new ArrayList<>();
+        List<JournalEntry> last = List.of();
+        for (JournalEntry entry : entries) {
+            if (entry.event() instanceof RunEvent.RunStarted) {
+                run = new ArrayList<>();
+            }
+            run.add(entry);
+            if (entry.event() instanceof RunEvent.RunEnded && isBuild(run.getFirst())) {
+                last = List.copyOf(run);
+            }
+        }
+        return last.isEmpty() ? Optional.empty() : Optional.of(RunState.replay(plan, last));
+    }
+
+    private static boolean isBuild(JournalEntry first) {
+        return first.event() instanceof RunEvent.RunStarted started
+                && started.mode() == RunEvent.Mode.APPLY
+                && (started.steps().contains(VerificationItem.API.step())
+                        || started.steps().contains(VerificationItem.API_AT_NODE.step()))
+                && started.steps().contains(VerificationItem.MEMBERS.step());
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.compatibility;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Compares current JSON lines with released ones. New lines, fields and steps are allowed, and sentences may be
+ * reworded; nothing else may differ.
+ */
+final class ReleasedJsonComparison {
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** Events whose number and content depend on timing. Only their field names and types are compared. */
+    private static final Set<String> SAMPLED_EVENTS = Set.of("step-probing", "step-progress", "step-verifying");
+
+    /** Fields with text for people. They must be present and not blank, but may be reworded. */
+    private static final Set<String> SENTENCE_FIELDS = Set.of("evidence", "why", "note", "polled", "answer");
+
+    /**
+     * Matches the subjects of planned changes in the recorded output that are English phrases, which may be reworded.
+     * All other subjects are names, paths or commands, and must not change.
+     */
+    private static final Pattern PHRASE_SUBJECT = Pattern.compile(
+            ".* put aside.*|etcd := .*|.* stopped|.*, API silent for some seconds|for good: .*|.*; own settings belong in .*");
+
+    /** Parts of a text that change from run to run, or with the bundled component versions. */
+    private static final Pattern VARYING_TEXT = Pattern.compile(String.join(
+            "|",
+            "\\d{4}-\\d\\d-\\d\\d(T[\\d:.]+Z)?", // date or instant
+            "\\d{8}-\\d{6}", // time stamp in a snapshot name
+            "\\b[0-9a-f]{8,64}\\b", // checksum, commit id or Unix time
+            "\\d+\\.\\d s\\b", // measured duration
+            "(?<![\\d.])\\d+\\.\\d+\\.\\d+(?![\\d.])")); // version, but not an IP address
+
+    private ReleasedJsonComparison() {}
+
+    static JsonNode parse(String line) {
+        try {
+            return MAPPER.readTree(line);
+        } catch (JsonProcessingException e) {
+            throw new AssertionError("not JSON: " + line, e);
+        }
+    }
+
+    /**
+     * Returns a description of each released line that the current output lacks. Parallel steps may come in any order.
+     */
+    static List<String> findMissing(List<String> released, List<String> current) {
+        List<JsonNode> unmatched = new ArrayList<>(
+                current.stream().map(ReleasedJsonComparison::parse).toList());
+        List<String> missing = new ArrayList<>();
+        for (String line : released) {
+            JsonNode expected = parse(line);
+            IntStream.range(0, unmatched.size())
+                    .filter(i -> matchesLine(expected, unmatched.get(i)))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            i -> unmatched.remove(i),
+                            () -> missing.add("\nreleased: " + line + "\n current: "
+                                    + unmatched.stream()
+                                            .filter(other -> hasSame("event", expected, other)
+                                                    && hasSame("step", expected, other))
+                                            .toList()));
+        }
+        return missing;
+    }
+
+    private static boolean matchesLine(JsonNode expected, JsonNode actual) {
+        if (!hasSame("event", expected, actual)) {
+            return false;
+        }
+        boolean sampled = SAMPLED_EVENTS.contains(expected.path("event").asText());
+
+        return expected.properties().stream().allMatch(field -> {
+            JsonNode value = actual.path(field.getKey());
+            return field.getValue().getNodeType() == value.getNodeType()
+                    && switch (field.getKey()) {
+                        case "seq" -> value.isIntegralNumber();
+                        case "at" -> Instant.parse(value.asText()).isAfter(Instant.EPOCH);
+                        case "took", "waited" -> !Duration.parse(value.asText()).isNegative();
+                        case "fingerprint" -> !value.asText().isEmpty();
+                        case "steps" ->
+                            field.getValue()
+                                    .valueStream()
+                                    .allMatch(step -> value.valueStream().anyMatch(step::equals));
+                        default -> sampled || matchesField(field.getKey(), field.getValue(), value);
+                    };
+        });
+    }
+
+    /** Returns whether the actual tree has every field and value of the expected one, apart from varying text. */
+    static boolean matches(JsonNode expected, JsonNode actual) {
+        if (expected.isObject()) {
+            return actual.isObject()
+                    && expected.properties().stream()
+                            .allMatch(field ->
+                                    matchesField(field.getKey(), field.getValue(), actual.path(field.getKey())));
+        } else if (expected.isArray()) {
+            return actual.isArray()
+                    && expected.size() == actual.size()
+                    && IntStream.range(0, expected.size()).allMatch(i -> matches(expected.get(i), actual.get(i)));
+        } else if (expected.isTextual()) {
+            return actual.isTextual() && mask(expected).equals(mask(actual));
+        }
+        return expected.equals(actual);
+    }
+
+    private static boolean matchesField(String name, JsonNode expected, JsonNode actual) {
+        boolean isSentence = expected.isTextual()
+                && !expected.asText().isBlank()
+                && (SENTENCE_FIELDS.contains(name)
+                        || (name.equals("subject")
+                                && PHRASE_SUBJECT.matcher(expected.asText()).matches()));
+        return isSentence ? actual.isTextual() && !actual.asText().isBlank() : matches(expected, actual);
+    }
+
+    private static String mask(JsonNode text) {
+        return VARYING_TEXT.matcher(text.asText()).replaceAll("*");
+    }
+
+    private static boolean hasSame(String field, JsonNode one, JsonNode other) {
+        return one.path(field).equals(other.path(field));
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Writes the plan for a cluster with every component, from k3s to Argo CD, and checks the result.
+ *
+ * <p>In the offline lab, certificates come from a simulated ACME server through Route 53, and Argo CD syncs from a Git
+ * repository over SSH. The online lab has neither DNS credentials nor a Git host, so it uses a private CA and no
+ * repository.
+ */
+final class FullPlatformFixture {
+    private static final String DOMAIN = "home.example.com";
+
+    private FullPlatformFixture() {}
+
+    /**
+     * Resets the lab to three empty nodes and an empty Git repository, and writes a plan for the first {@code servers}
+     * of them.
+     */
+    static HearthCli prepare(Path directory, int servers) throws IOException {
+        Lab.resetNodes(3);
+        HearthCli hearth = HearthCli.in(directory);
+        hearth.addSecret("recovery/passphrase", "correct horse battery staple nine");
+        if (Lab.isOffline()) {
+            SimulatedInternet.resetGitRepository();
+            hearth.addSecret(
+                    "dns/credential",
+                    SimulatedInternet.route53User().get("secret_access_key").asText());
+        }
+        writePlan(hearth, servers);
+        return hearth;
+    }
+
+    static void writePlan(HearthCli hearth, int servers) throws IOException {
+        String recovery = "recovery: {file: " + hearth.directory().resolve("home.kit.age") + ", kept-at: a drawer}\n";
+        String privateCa = "certificates: {domain: " + DOMAIN + ", provider: private-ca}\n";
+        hearth.plan()
+                .write(
+                        servers,
+                        (Lab.isOffline() ? route53AndGit() : privateCa) + recovery + PlanFile.releasesSection());
+    }
+
+    private static String route53AndGit() throws IOException {
+        return """
+                certificates:
+                  domain: %s
+                  email: admin@lab.example
+                  provider: route53
+                  route53: {access-key-id: %s}
+                git:
+                  place: %s
+                  key: %s
+                """.formatted(
+                        DOMAIN,
+                        SimulatedInternet.route53User().get("access_key_id").asText(),
+                        SimulatedInternet.GIT_URL,
+                        SimulatedInternet.GIT_KEY);
+    }
+
+    /**
+     * Asserts that Traefik serves both web UIs with a valid certificate and that Argo CD is in sync with the
+     * repository, if there is one.
+     */
+    static void assertWorking(HearthCli hearth) throws IOException {
+        Path trustedRoot = Lab.isOffline()
+                ? SimulatedInternet.ACME_PRODUCTION_ROOT
+                : Files.write(
+                        hearth.directory().resolve("private-ca.crt"),
+                        hearth.kubectl().secretValue("traefik", "wildcard-tls", "ca.crt"));
+        assertEquals("200", httpStatus("traefik", "/dashboard/", trustedRoot));
+        assertEquals("200", httpStatus("argocd", "/", trustedRoot));
+        if (Lab.isOffline()) {
+            hearth.kubectl().awaitApplicationsSynced();
+        }
+    }
+
+    /**
+     * Requests a path from a subdomain through the ingress IP. Fails unless the certificate chains to
+     * {@code trustedRoot}.
+     */
+    static String httpStatus(String subdomain, String path, Path trustedRoot) {
+        String host = subdomain + "." + DOMAIN;
+        return Lab.run(
+                "exec",
+                "curl",
+                "-sS",
+                "--cacert",
+                trustedRoot.toString(),
+                "--resolve",
+                host + ":443:" + Lab.INGRESS_IP,
+                "-o",
+                "/dev/null",
+                "-w",
+                "%{http_code}",
+                "https://" + host + path);
+    }
+}
