@@ -58,7 +58,9 @@ class KnownHostsIT {
                 Files.readAllLines(file));
         assertEquals(List.of(ED25519_KEY), knownHosts.pinnedKeys("node1"));
         assertEquals(List.of(RSA_KEY), knownHosts.pinnedKeys("node2"));
-        assertEquals(1, Files.list(folder).count());
+        try (var entries = Files.list(folder)) {
+            assertEquals(1, entries.count());
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,7 @@ class RefusedCommandIT extends AbstractCommandTest {
         } finally {
             System.setOut(originalOut);
         }
-        assertTrue(captured.toString().contains("\"code\":\"hearth-fault\""), captured::toString);
+        assertTrue(captured.toString(StandardCharsets.UTF_8).contains("\"code\":\"hearth-fault\""), captured::toString);
     }
 
     @Test

@@ -32,8 +32,7 @@ class SingleInstanceIT {
     void secondLaunchActivatesFirstWindowWithItsPlan() throws Exception {
         Path socket = folder.resolve("state/window");
         assertFalse(SingleInstance.activateExisting(socket, Optional.empty()), "no instance is running yet");
-        try (SingleInstance first =
-                SingleInstance.claim(socket, this::onActivation).orElseThrow()) {
+        try (var _ = SingleInstance.claim(socket, this::onActivation).orElseThrow()) {
             assertTrue(SingleInstance.activateExisting(socket, Optional.empty()));
             assertTrue(SingleInstance.activateExisting(socket, Optional.of(folder.resolve("home \u00e4.yaml"))));
             assertFalse(

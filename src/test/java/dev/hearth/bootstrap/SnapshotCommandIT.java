@@ -383,13 +383,13 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     private RunHandle startRestore(PreparedPlan restore, java.util.function.Consumer<JournalEntry> listener) {
         return new Engine(adapters.homelab().clock(), RunLimits.defaults())
-                .start(restore.plan(), RunEvent.Mode.APPLY, new InMemoryJournal(), listener::accept, line -> {});
+                .start(restore.plan(), RunEvent.Mode.APPLY, new InMemoryJournal(), listener, line -> {});
     }
 
     private static void cancelAt(String step, JournalEntry entry, CompletableFuture<RunHandle> handle) {
         if (entry.event() instanceof RunEvent.StepActing acting
                 && acting.step().value().equals(step)) {
-            handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+            var _ = handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
         }
     }
 

@@ -9,7 +9,6 @@ import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.KubernetesApi;
-import dev.hearth.port.NodeWatch;
 import dev.hearth.port.NodeWatch.Snapshot;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -34,7 +33,7 @@ public abstract class NodeWatchContract {
 
     @Test
     protected void reportsInitialNodesAndJoiningNodes() throws Exception {
-        try (NodeWatch watch = api().watchNodes(snapshots::add)) {
+        try (var _ = api().watchNodes(snapshots::add)) {
             assertEquals(List.of("node1"), nodeNames(snapshots.take()));
             joinNode("node2");
             assertEquals(
@@ -45,7 +44,7 @@ public abstract class NodeWatchContract {
 
     @Test
     protected void reportsOutageOnceWithLastKnownNodesThenRecovers() throws Exception {
-        try (NodeWatch watch = api().watchNodes(snapshots::add)) {
+        try (var _ = api().watchNodes(snapshots::add)) {
             awaitSnapshot(snapshot -> !snapshot.nodes().isEmpty());
             makeApiUnreachable();
             Snapshot unreachable = awaitSnapshot(snapshot -> snapshot.outage().isPresent());
@@ -65,7 +64,7 @@ public abstract class NodeWatchContract {
     protected void startsAsUnreachableWhenApiIsDown() throws Exception {
         KubernetesApi api = api();
         makeApiUnreachable();
-        try (NodeWatch watch = api.watchNodes(snapshots::add)) {
+        try (var _ = api.watchNodes(snapshots::add)) {
             Snapshot unreachable = snapshots.take();
             assertTrue(unreachable.outage().isPresent());
             assertEquals(List.of(), unreachable.nodes());
@@ -76,12 +75,12 @@ public abstract class NodeWatchContract {
 
     @Test
     protected void publishesNothingAfterClose() throws Exception {
-        try (NodeWatch first = api().watchNodes(snapshots::add)) {
+        try (var _ = api().watchNodes(snapshots::add)) {
             snapshots.take();
         }
         snapshots.clear();
         BlockingQueue<Snapshot> secondSnapshots = new LinkedBlockingQueue<>();
-        try (NodeWatch second = api().watchNodes(secondSnapshots::add)) {
+        try (var _ = api().watchNodes(secondSnapshots::add)) {
             joinNode("node2");
             for (Snapshot snapshot = secondSnapshots.take(); snapshot.nodes().size() < 2; ) {
                 snapshot = secondSnapshots.take();

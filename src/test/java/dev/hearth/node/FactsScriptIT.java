@@ -85,7 +85,8 @@ class FactsScriptIT {
     /** Runs on the build machine to check that the script is plain sh and that its output can be parsed. */
     @Test
     void scriptProducesParsableOutput() throws IOException, InterruptedException, ProblemException {
-        ScriptOutput result = runLocally("");
+        String output = scriptOutput("");
+        ScriptOutput result = ScriptOutput.parse("here", output);
         assertEquals(Optional.of("Linux"), result.first("os.system"));
         assertTrue(result.number("res.memory-kib").orElseThrow() > 0);
         assertTrue(result.number("time.now").orElseThrow() > 1.7e9);
@@ -93,25 +94,27 @@ class FactsScriptIT {
         assertTrue(
                 result.first("res.disk").isPresent()
                         && result.first("shell.tmp").isPresent(),
-                result.toString());
+                output);
     }
 
     @Test
     void lanModeReportsOnlyNetworkFacts() throws IOException, InterruptedException, ProblemException {
-        ScriptOutput result = runLocally("lan");
+        String output = scriptOutput("lan");
+        ScriptOutput result = ScriptOutput.parse("here", output);
         assertTrue(
-                !result.all("net.address").isEmpty() && result.first("os.name").isEmpty(), result.toString());
+                !result.all("net.address").isEmpty() && result.first("os.name").isEmpty(), output);
     }
 
     @Test
     void briefModeReportsBasicFactsWithoutWriting() throws IOException, InterruptedException, ProblemException {
-        ScriptOutput result = runLocally("brief");
+        String output = scriptOutput("brief");
+        ScriptOutput result = ScriptOutput.parse("here", output);
         assertTrue(NodeFacts.parse("here", scriptOutput("brief")).arch().isPresent());
         assertTrue(
                 result.first("os.name").isPresent()
                         && result.first("res.cpus").isPresent()
                         && !result.all("net.address").isEmpty(),
-                result.toString());
+                output);
         assertTrue(
                 NodeFacts.parse("here", scriptOutput("brief"))
                         .sysctl("fs.inotify.max_user_instances")
@@ -236,10 +239,6 @@ class FactsScriptIT {
     private static ScriptOutput runWithFakes(String fakePrograms)
             throws IOException, InterruptedException, ProblemException {
         return ScriptOutput.parse("here", scriptOutput(fakePrograms, "", ""));
-    }
-
-    private static ScriptOutput runLocally(String mode) throws IOException, InterruptedException, ProblemException {
-        return ScriptOutput.parse("here", scriptOutput(mode));
     }
 
     private static String scriptOutput(String mode) throws IOException, InterruptedException {

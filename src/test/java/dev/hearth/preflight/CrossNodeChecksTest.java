@@ -70,6 +70,6 @@ class CrossNodeChecksTest {
     }
 
     private static Duration seconds(String values, int node) {
-        return Duration.ofSeconds(Long.parseLong(values.split(" ")[node]));
+        return Duration.ofSeconds(Long.parseLong(values.split(" ", -1)[node]));
     }
 }

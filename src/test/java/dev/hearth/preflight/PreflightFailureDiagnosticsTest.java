@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PreflightFailureDiagnosticsTest {
     /** Creates a finding: {@code node1/time.skew!} is blocking, and {@code node1/time.skew} is a warning. */
     private static Finding finding(String id) {
-        String[] parts = id.replace("!", "").split("/");
+        String[] parts = id.replace("!", "").split("/", -1);
         Status status = id.endsWith("!") ? Status.BLOCKING : Status.SHOULD_FIX;
         return new Finding(
                 parts[1],

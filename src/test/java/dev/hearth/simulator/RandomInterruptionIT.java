@@ -135,7 +135,7 @@ class RandomInterruptionIT {
             CompletableFuture<RunHandle> handle = new CompletableFuture<>();
             handle.complete(start(number -> {
                 if (number == event) {
-                    handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+                    var _ = handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
                 }
             }));
             RunEvent.Outcome outcome = handle.get().await();

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -82,21 +81,21 @@ final class RunEventJsonBinding {
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "event")
     @JsonSubTypes({
-        @Type(name = "run-started", value = RunEvent.RunStarted.class),
-        @Type(name = "step-probing", value = RunEvent.StepProbing.class),
-        @Type(name = "step-satisfied", value = RunEvent.StepSatisfied.class),
-        @Type(name = "step-would-act", value = RunEvent.StepWouldAct.class),
-        @Type(name = "step-unknown", value = RunEvent.StepUnknown.class),
-        @Type(name = "step-acting", value = RunEvent.StepActing.class),
-        @Type(name = "step-progress", value = RunEvent.StepProgress.class),
-        @Type(name = "step-verifying", value = RunEvent.StepVerifying.class),
-        @Type(name = "step-done", value = RunEvent.StepDone.class),
-        @Type(name = "step-failed", value = RunEvent.StepFailed.class),
-        @Type(name = "step-skipped", value = RunEvent.StepSkipped.class),
-        @Type(name = "step-cancelled", value = RunEvent.StepCancelled.class),
-        @Type(name = "cancel-requested", value = RunEvent.CancelRequested.class),
-        @Type(name = "run-problem", value = RunEvent.RunProblem.class),
-        @Type(name = "run-ended", value = RunEvent.RunEnded.class)
+        @JsonSubTypes.Type(name = "run-started", value = RunEvent.RunStarted.class),
+        @JsonSubTypes.Type(name = "step-probing", value = RunEvent.StepProbing.class),
+        @JsonSubTypes.Type(name = "step-satisfied", value = RunEvent.StepSatisfied.class),
+        @JsonSubTypes.Type(name = "step-would-act", value = RunEvent.StepWouldAct.class),
+        @JsonSubTypes.Type(name = "step-unknown", value = RunEvent.StepUnknown.class),
+        @JsonSubTypes.Type(name = "step-acting", value = RunEvent.StepActing.class),
+        @JsonSubTypes.Type(name = "step-progress", value = RunEvent.StepProgress.class),
+        @JsonSubTypes.Type(name = "step-verifying", value = RunEvent.StepVerifying.class),
+        @JsonSubTypes.Type(name = "step-done", value = RunEvent.StepDone.class),
+        @JsonSubTypes.Type(name = "step-failed", value = RunEvent.StepFailed.class),
+        @JsonSubTypes.Type(name = "step-skipped", value = RunEvent.StepSkipped.class),
+        @JsonSubTypes.Type(name = "step-cancelled", value = RunEvent.StepCancelled.class),
+        @JsonSubTypes.Type(name = "cancel-requested", value = RunEvent.CancelRequested.class),
+        @JsonSubTypes.Type(name = "run-problem", value = RunEvent.RunProblem.class),
+        @JsonSubTypes.Type(name = "run-ended", value = RunEvent.RunEnded.class)
     })
     interface EventFields {
         @JsonProperty("why")
@@ -136,12 +135,12 @@ final class RunEventJsonBinding {
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "fact")
     @JsonSubTypes({
-        @Type(name = "ssh-connection", value = StepFact.SshConnection.class),
-        @Type(name = "node-conditions", value = StepFact.NodeConditions.class),
-        @Type(name = "cached-binaries", value = StepFact.CachedBinaries.class),
-        @Type(name = "failover", value = StepFact.Failover.class),
-        @Type(name = "image-drift", value = StepFact.ImageDrift.class),
-        @Type(name = "k3s-left-installed", value = StepFact.K3sLeftInstalled.class)
+        @JsonSubTypes.Type(name = "ssh-connection", value = StepFact.SshConnection.class),
+        @JsonSubTypes.Type(name = "node-conditions", value = StepFact.NodeConditions.class),
+        @JsonSubTypes.Type(name = "cached-binaries", value = StepFact.CachedBinaries.class),
+        @JsonSubTypes.Type(name = "failover", value = StepFact.Failover.class),
+        @JsonSubTypes.Type(name = "image-drift", value = StepFact.ImageDrift.class),
+        @JsonSubTypes.Type(name = "k3s-left-installed", value = StepFact.K3sLeftInstalled.class)
     })
     interface FactTypes {}
 

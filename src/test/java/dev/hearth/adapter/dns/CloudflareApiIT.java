@@ -169,7 +169,7 @@ class CloudflareApiIT {
 
     @Test
     void reportsStalledResponseAsUnreachable() throws Exception {
-        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket server = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> {
                 try {
                     server.accept()
@@ -199,7 +199,7 @@ class CloudflareApiIT {
 
     @Test
     void reportsCaptivePortalAsTlsError() throws Exception {
-        try (ServerSocket portal = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket portal = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> serveCaptivePortal(portal));
             URI secure = URI.create("https://127.0.0.1:" + portal.getLocalPort());
             DnsProviderApiFactory apis = new DnsProviderApiFactory(

@@ -165,7 +165,7 @@ final class LoopbackDnsServer implements AutoCloseable {
         TSIG key = signature == null ? null : keys.get(signature.getName());
         int error = signature == null
                 ? Rcode.NOERROR
-                : key == null || !hasSupportedAlgorithm(key, signature) ? Rcode.BADKEY : key.verify(query, wire, null);
+                : key == null || !hasSupportedAlgorithm(signature) ? Rcode.BADKEY : key.verify(query, wire, null);
         if (error != Rcode.NOERROR) {
             reply.getHeader().setRcode(Rcode.NOTAUTH);
             if (error == Rcode.BADTIME) {
@@ -206,7 +206,7 @@ final class LoopbackDnsServer implements AutoCloseable {
         return reply.toWire(65535);
     }
 
-    private static boolean hasSupportedAlgorithm(TSIG key, TSIGRecord signature) {
+    private static boolean hasSupportedAlgorithm(TSIGRecord signature) {
         // TSIG does not expose its algorithm, and this server has only SHA-256 keys.
         return signature.getAlgorithm().equals(TSIG.HMAC_SHA256);
     }

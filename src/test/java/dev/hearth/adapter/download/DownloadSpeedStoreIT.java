@@ -59,7 +59,9 @@ class DownloadSpeedStoreIT {
                 afterDownload(URI.create("file:///media/stick/k3s"), 0, LARGE, 1)
                         .find(URI.create("file:///media/stick/k3s")));
         DownloadSpeedStore speeds = afterDownload(FILE, 0, LARGE, 8);
-        Files.writeString(Files.list(folder.resolve("speed")).findFirst().orElseThrow(), "broken");
+        try (var entries = Files.list(folder.resolve("speed"))) {
+            Files.writeString(entries.findFirst().orElseThrow(), "broken");
+        }
         assertEquals(Optional.empty(), speeds.find(FILE));
     }
 }

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ImageName;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,10 @@ class ImageSizeLookupIT {
         server.on("/v2/home/app/manifests/v1", exchange -> {
             if ("Bearer for-all".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
                 LoopbackFileServer.send(
-                        exchange, "{\"config\":{\"size\":1},\"layers\":[{\"size\":41}]}".getBytes(), "", 1000);
+                        exchange,
+                        "{\"config\":{\"size\":1},\"layers\":[{\"size\":41}]}".getBytes(StandardCharsets.UTF_8),
+                        "",
+                        1000);
             } else {
                 sendChallenge(
                         exchange,
@@ -78,7 +82,7 @@ class ImageSizeLookupIT {
     void returnsEmptyWhenResponseStalls() throws Exception {
         CountDownLatch end = new CountDownLatch(1);
         server.on("/v2/home/app/manifests/v1", exchange -> {
-            LoopbackFileServer.send(exchange, INDEX.getBytes(), "", 20);
+            LoopbackFileServer.send(exchange, INDEX.getBytes(StandardCharsets.UTF_8), "", 20);
             ArtifactCacheIT.await(end);
         });
         SSLContext defaultTls = SSLContext.getDefault();

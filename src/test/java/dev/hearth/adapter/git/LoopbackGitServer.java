@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -34,8 +35,9 @@ import org.eclipse.jgit.transport.UploadPack;
 final class LoopbackGitServer implements AutoCloseable {
     static final String TOKEN = "canary-token-5150";
     final SshServer ssh = SshServer.setUpDefaultServer();
-    final HttpServer http = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    private final HttpsServer https = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    private final HttpsServer https =
+            HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
     /** Holds the server's self-signed TLS certificate. */
     final KeyStore keyStore = KeyStore.getInstance("PKCS12");
 

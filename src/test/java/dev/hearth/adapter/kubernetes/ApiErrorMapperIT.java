@@ -227,7 +227,7 @@ class ApiErrorMapperIT {
     }
 
     private static ServerSocket listen() throws IOException {
-        return new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+        return new ServerSocket(0, 50, InetAddress.ofLiteral("127.0.0.1"));
     }
 
     private interface SocketAction {

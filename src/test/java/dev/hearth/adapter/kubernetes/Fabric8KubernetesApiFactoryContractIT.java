@@ -18,7 +18,7 @@ class Fabric8KubernetesApiFactoryContractIT extends KubernetesApiFactoryContract
     @BeforeEach
     void open() throws IOException {
         // Use a port that was just free, so nothing listens on it.
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             apis = new Fabric8KubernetesApiFactory(socket.getLocalPort(), Duration.ofSeconds(5));
         }
     }

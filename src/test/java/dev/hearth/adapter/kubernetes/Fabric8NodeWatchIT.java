@@ -115,8 +115,7 @@ class Fabric8NodeWatchIT {
         int before = server.listCount.get();
         server.set("node2", "True");
         BlockingQueue<Snapshot> secondSnapshots = new LinkedBlockingQueue<>();
-        try (NodeWatch second =
-                apis.open("127.0.0.1", FakeApiServer.kubeconfig()).watchNodes(secondSnapshots::add)) {
+        try (var _ = apis.open("127.0.0.1", FakeApiServer.kubeconfig()).watchNodes(secondSnapshots::add)) {
             assertEquals("node1=True node2=True", describe(secondSnapshots.take()));
         }
         assertEquals(before + 1, server.listCount.get());

@@ -59,7 +59,7 @@ final class FakeApiServer implements AutoCloseable {
      * @param port 0 for any free port
      */
     static FakeApiServer start(String keyStoreName, int port) throws IOException, GeneralSecurityException {
-        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port), 0);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
         SSLContext tls = sslContext(keyStoreName);
         server.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override

@@ -166,7 +166,7 @@ class KubeconfigFileIT {
         root.iteratorForAppenders().forEachRemaining(originalAppenders::add);
         originalAppenders.forEach(root::detachAppender);
         root.addAppender(log);
-        root.setLevel(Level.ALL);
+        root.setLevel(Level.TRACE);
         String key = clientKeyOf(FakeApiServer.kubeconfig().revealText());
         try (FakeApiServer server = FakeApiServer.start("server");
                 Fabric8KubernetesApiFactory apis =

@@ -128,7 +128,9 @@ class FileUploadIT extends AbstractSshTest {
         assertEquals("3.0 MiB", full.args().get("needed"));
         assertEquals("2.0 MiB", full.args().get("free"));
         assertEquals(target.toString(), full.args().get("path"));
-        assertTrue(Files.list(target.getParent()).toList().isEmpty());
+        try (var entries = Files.list(target.getParent())) {
+            assertTrue(entries.toList().isEmpty());
+        }
     }
 
     @Test
@@ -136,7 +138,9 @@ class FileUploadIT extends AbstractSshTest {
         machine.installProgram("cat", "head -c 100000; echo 'cat: write error: No space left on device' >&2; exit 1\n");
         Problem full = assertProblem(ProblemCode.DISK_FULL, () -> upload());
         assertTrue(full.args().get("free").endsWith(" MiB"), full::toString);
-        assertTrue(Files.list(target.getParent()).toList().isEmpty());
+        try (var entries = Files.list(target.getParent())) {
+            assertTrue(entries.toList().isEmpty());
+        }
     }
 
     @Test

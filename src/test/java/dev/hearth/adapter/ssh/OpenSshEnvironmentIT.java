@@ -81,7 +81,7 @@ class OpenSshEnvironmentIT {
     @Test
     void listsAgentKeysWithFingerprints() throws IOException {
         Path socket = home.resolve("agent");
-        try (FakeSshAgent agent = new FakeSshAgent(socket, List.of(SshTestKeys.RSA))) {
+        try (var _ = new FakeSshAgent(socket, List.of(SshTestKeys.RSA))) {
             AgentKey key = new OpenSshEnvironment(home, SshAgentLocator.forSocket(socket))
                     .agentKeys()
                     .orElseThrow()
@@ -101,9 +101,9 @@ class OpenSshEnvironmentIT {
                 "Host github.com\n  IdentityAgent ~/none\nHost *\n  IdentityAgent \"~/own agent\"\n");
         OpenSshEnvironment environment =
                 new OpenSshEnvironment(home, SshAgentLocator.forWorkstation(home, environmentSocket.toString()));
-        try (FakeSshAgent environmentAgent = new FakeSshAgent(environmentSocket, List.of())) {
+        try (var _ = new FakeSshAgent(environmentSocket, List.of())) {
             assertEquals(Optional.of(List.of()), environment.agentKeys());
-            try (FakeSshAgent configuredAgent = new FakeSshAgent(configuredSocket, List.of(SshTestKeys.RSA))) {
+            try (var _ = new FakeSshAgent(configuredSocket, List.of(SshTestKeys.RSA))) {
                 assertEquals(1, environment.agentKeys().orElseThrow().size());
             }
         }

@@ -115,6 +115,7 @@ class SshConnectionIT extends AbstractSshTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // The server must offer an obsolete key exchange.
     void reportsServerWithOnlyLegacyAlgorithms() throws Exception {
         EmbeddedSshServer machine = closeAfterTest(new EmbeddedSshServer(folder.resolve("old")));
         machine.server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(BuiltinDHFactories.dhg14)));
@@ -219,9 +220,7 @@ class SshConnectionIT extends AbstractSshTest {
             out.write(banner.getBytes(StandardCharsets.US_ASCII));
             out.flush();
             if (!close) {
-                synchronized (this) {
-                    wait();
-                }
+                new CountDownLatch(1).await();
             }
         });
     }

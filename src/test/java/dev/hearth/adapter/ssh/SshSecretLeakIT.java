@@ -54,12 +54,11 @@ class SshSecretLeakIT extends AbstractSshTest {
 
     @Test
     void neverLeaksSecrets() throws Exception {
-        EmbeddedSshServer sshServer = startServer()
-                .installProgram(
-                        "sudo",
-                        "while [ \"$1\" != -- ]; do [ \"$1\" = -p ] && prompt=$2; shift; done; shift\n"
-                                + "printf %s \"$prompt\" >&2; read -r line; [ \"$line\" = canary-sudo ] && exec \"$@\"\n"
-                                + "echo 'Sorry, try again.' >&2; printf %s \"$prompt\" >&2; read -r line; exit 1\n");
+        EmbeddedSshServer sshServer = startServer().installProgram("sudo", """
+                        while [ "$1" != -- ]; do [ "$1" = -p ] && prompt=$2; shift; done; shift
+                        printf %s "$prompt" >&2; read -r line; [ "$line" = canary-sudo ] && exec "$@"
+                        echo 'Sorry, try again.' >&2; printf %s "$prompt" >&2; read -r line; exit 1
+                        """);
         sshServer.server.setPasswordAuthenticator((user, password, session) -> password.equals("canary-login"));
         sshServer.authorizedKeys.add(SshTestKeys.ED25519.getPublic());
         secrets.put(PASSWORD, Secret.of("canary-login"));

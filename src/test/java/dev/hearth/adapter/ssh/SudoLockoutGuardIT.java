@@ -50,6 +50,7 @@ class SudoLockoutGuardIT {
         other.close();
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Yields while polling the state of another thread.
     private CompletableFuture<SudoLockoutGuard.Attempt> beginAttemptInBackground(Secret password) {
         CompletableFuture<SudoLockoutGuard.Attempt> attempt = new CompletableFuture<>();
         Thread thread = Thread.ofVirtual().start(() -> {

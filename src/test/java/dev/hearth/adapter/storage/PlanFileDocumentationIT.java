@@ -41,7 +41,7 @@ class PlanFileDocumentationIT {
     void documentsExactlyTheSupportedKeys(String heading, List<String> keys) throws Exception {
         String document = Files.readString(DOCUMENT);
         String section = document.substring(document.indexOf("\n## " + heading + "\n") + 1)
-                .split("\n## ")[0];
+                .split("\n## ", -1)[0];
         assertEquals(
                 keys,
                 Pattern.compile("^\\| `([^`]+)` \\| \\S", Pattern.MULTILINE)

@@ -12,6 +12,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.PlanFileStore;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -328,7 +329,9 @@ class PlanFileReadIT {
     @ParameterizedTest
     @CsvSource({"UTF-16LE", "UTF-16BE"})
     void readsAndEditsFilesInUtf16(String encoding) throws Exception {
-        Files.write(plan(), "\uFEFF# Küche\r\nname: home\r\nnodes:\r\n  - name: node1\r\n".getBytes(encoding));
+        Files.write(
+                plan(),
+                "\uFEFF# Küche\r\nname: home\r\nnodes:\r\n  - name: node1\r\n".getBytes(Charset.forName(encoding)));
         List<ClusterDraft.Node> nodes = files.read(plan()).draft().nodes();
         assertEquals("node1", nodes.getFirst().name());
 

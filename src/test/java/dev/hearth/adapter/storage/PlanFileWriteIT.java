@@ -121,7 +121,9 @@ class PlanFileWriteIT {
         Files.setPosixFilePermissions(plan(), PosixFilePermissions.fromString("rw-r--r--"));
         files.write(ClusterDraft.empty().withName("home"), plan());
         assertEquals("rw-r--r--", PosixFilePermissions.toString(Files.getPosixFilePermissions(plan())));
-        assertEquals(List.of(plan()), Files.list(folder).toList());
+        try (var entries = Files.list(folder)) {
+            assertEquals(List.of(plan()), entries.toList());
+        }
     }
 
     @Test

@@ -71,7 +71,7 @@ class SecretsFileIT {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 1000; i++) {
                 SecretRef ref = SecretRef.sudoPassword("node" + i);
-                threads.submit(() -> store.put(ref, Secret.of(ref.name())));
+                var _ = threads.submit(() -> store.put(ref, Secret.of(ref.name())));
             }
         }
         for (int i = 0; i < 1000; i++) {

@@ -80,7 +80,7 @@ class CachingRemoteHostsTest {
                 .revealText()
                 .lines()
                 .filter(line -> line.endsWith(" $?"))
-                .map(line -> line.split(" ")[3])
+                .map(line -> line.split(" ", -1)[3])
                 .limit(maxBatchResults)
                 .toArray(String[]::new);
         StringBuilder out = new StringBuilder();

@@ -231,6 +231,7 @@ class ClusterLockIT extends AbstractClusterLockTest {
     }
 
     @Test
+    @SuppressWarnings("try") // The lock is released early on purpose.
     void leavesNoLockWhenClosedDuringHeartbeat() throws Exception {
         try (ClusterLock ann = newLock("ann")) {
             ann.acquire();
@@ -301,6 +302,7 @@ class ClusterLockIT extends AbstractClusterLockTest {
     }
 
     @Test
+    @SuppressWarnings("try") // The lock is released early on purpose.
     void rejectedRunCannotAcquireLockEvenAfterItIsReleased() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {

@@ -52,6 +52,7 @@ class ClusterLockPendingServerIT extends AbstractClusterLockTest {
     }
 
     @Test
+    @SuppressWarnings("try") // The lock is released early on purpose.
     void continuesWhenCompetitorReleasesPromptly() throws Exception {
         try (ClusterLock ann = newLock("ann");
                 ClusterLock bob = newLock("bob")) {

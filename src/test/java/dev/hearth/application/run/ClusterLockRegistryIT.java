@@ -85,6 +85,7 @@ class ClusterLockRegistryIT {
     }
 
     @Test
+    @SuppressWarnings("try") // The lock is released early on purpose.
     void lockOfEndedRunIsOrphaned() throws Exception {
         LocalShellHosts hosts = new LocalShellHosts(folder);
         ClusterLockRegistry registry =

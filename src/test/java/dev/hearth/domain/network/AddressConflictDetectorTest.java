@@ -311,14 +311,14 @@ class AddressConflictDetectorTest {
                 address,
                 expected);
         addIf(
-                owner != AddressOwner.DHCP && address.equals(subnet.first()),
+                !owner.equals(AddressOwner.DHCP) && address.equals(subnet.first()),
                 ON_NETWORK_ADDRESS,
                 owner,
                 AddressOwner.NETWORK,
                 address,
                 expected);
         addIf(
-                owner != AddressOwner.DHCP && address.equals(subnet.last()),
+                !owner.equals(AddressOwner.DHCP) && address.equals(subnet.last()),
                 ON_BROADCAST_ADDRESS,
                 owner,
                 AddressOwner.BROADCAST,

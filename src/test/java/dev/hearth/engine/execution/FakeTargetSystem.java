@@ -79,6 +79,7 @@ final class FakeTargetSystem {
                         LocalizableMessage.verbatim(started.contains(info.id()) ? "half done" : "missing"));
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Yields to vary how the steps interleave.
     private void apply(StepInfo info) throws ProblemException, InterruptedException {
         requirePower();
         for (var edge : info.edges()) {

@@ -117,8 +117,8 @@ final class FakeRun {
             StepStatus status = state.status(predecessor);
             assertTrue(
                     status.isReady()
-                            || !plan.requiresSuccess(ordinal, predecessor) && status.isTerminal()
-                            || mode == RunEvent.Mode.DRY_RUN && status == StepStatus.NEEDED,
+                            || (!plan.requiresSuccess(ordinal, predecessor) && status.isTerminal())
+                            || (mode == RunEvent.Mode.DRY_RUN && status == StepStatus.NEEDED),
                     id(ordinal) + " started while " + id(predecessor) + " is " + status);
         }
         Set<StepLock> held = new HashSet<>();

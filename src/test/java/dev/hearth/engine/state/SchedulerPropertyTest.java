@@ -85,7 +85,7 @@ class SchedulerPropertyTest {
                 boolean fails = withFailedAncestor.get(predecessor) || state.status(predecessor) == StepStatus.FAILED;
                 withFailedAncestor.set(
                         ordinal,
-                        withFailedAncestor.get(ordinal) || plan.requiresSuccess(ordinal, predecessor) && fails);
+                        withFailedAncestor.get(ordinal) || (plan.requiresSuccess(ordinal, predecessor) && fails));
             }
             boolean fails = run.target.failing.get(ordinal) && !doneBefore.get(ordinal);
             StepStatus expected = withFailedAncestor.get(ordinal)

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
@@ -15,8 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** In these tests, busy states end with an ellipsis. */
 class DelayedBusyIndicatorTest {
-    private static final Predicate<String> IS_BUSY = value -> value.endsWith("...");
-
     private final StringProperty state = new SimpleStringProperty("old");
     private final List<String> shownValues = new ArrayList<>();
     private long now;
@@ -42,7 +39,7 @@ class DelayedBusyIndicatorTest {
     }
 
     private void subscribe(UnaryOperator<String> interimValue) {
-        new DelayedBusyIndicator<>("none", state, IS_BUSY, interimValue, this::schedule)
+        new DelayedBusyIndicator<>("none", state, DelayedBusyIndicatorTest::isBusy, interimValue, this::schedule)
                 .subscribe(value -> shownValues.add(value));
     }
 
@@ -156,5 +153,9 @@ class DelayedBusyIndicatorTest {
         assertEquals(List.of("old", ""), shownValues);
         advanceTo(300);
         assertEquals(List.of("old", "", "asks..."), shownValues);
+    }
+
+    private static boolean isBusy(String value) {
+        return value.endsWith("...");
     }
 }

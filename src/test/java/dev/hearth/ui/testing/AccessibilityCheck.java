@@ -35,7 +35,7 @@ public final class AccessibilityCheck {
         walk(node, control -> {
             boolean named =
                     !Optional.ofNullable(control.getAccessibleText()).orElse("").isBlank();
-            if (control.getId() == null && !isGraphBox(control)
+            if ((control.getId() == null && !isGraphBox(control))
                     || !named
                     || control.getAccessibleRole() == AccessibleRole.NODE) {
                 found.add(control.getClass().getSimpleName() + " #" + control.getId() + " " + control.getStyleClass());
@@ -56,11 +56,11 @@ public final class AccessibilityCheck {
                     && !SELF_EXPLANATORY.matcher(String.valueOf(button.getId())).matches();
             boolean hasHelp =
                     !Optional.ofNullable(control.getAccessibleHelp()).orElse("").isBlank()
-                            || isAction && LazyTooltip.textOf(control).isPresent();
+                            || (isAction && LazyTooltip.textOf(control).isPresent());
             boolean isInput = control instanceof CheckBox
                     || control instanceof ComboBoxBase<?>
                     || control instanceof ChoiceBox<?>
-                    || control instanceof TextInputControl input && input.isEditable();
+                    || (control instanceof TextInputControl input && input.isEditable());
             if ((isAction || isInput) && !hasHelp) {
                 found.add(control.getClass().getSimpleName() + " #" + control.getId() + " without help");
             }

@@ -44,6 +44,7 @@ public final class DeterministicClock implements EngineClock {
      * and the clock does not advance.
      */
     @Override
+    @SuppressWarnings("WaitNotInLoop") // An early wakeup only shortens the brief real-time sleep.
     public synchronized void sleep(Duration duration) throws InterruptedException {
         String threadName = Thread.currentThread().getName();
         if (state == null

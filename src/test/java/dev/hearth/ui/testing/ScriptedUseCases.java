@@ -106,7 +106,7 @@ final class ScriptedUseCases extends UseCases {
     @Override
     public RunPreparedPlan runPlan() {
         return new ScriptedRunPlan(adapters) {
-            /** Delivers all events before returning. */
+            // Delivers all events before returning.
             @Override
             public ActiveRun start(
                     PreparedPlan preparedPlan,

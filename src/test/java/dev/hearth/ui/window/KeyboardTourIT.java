@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
@@ -490,8 +491,8 @@ class KeyboardTourIT {
         Fx.await(
                 "a node is shown as offline",
                 () -> app.scene().getRoot().lookupAll("#done-members .table-cell").stream()
-                        .anyMatch(
-                                cell -> ((Labeled) cell).getText() instanceof String text && text.contains("Unknown")));
+                        .anyMatch(cell ->
+                                Objects.toString(((Labeled) cell).getText(), "").contains("Unknown")));
         keyboard.tabTo("done-members");
         app.screenshot("done-away");
         keyboard.tabTo("done-merge-ask").press(KeyCode.ENTER);

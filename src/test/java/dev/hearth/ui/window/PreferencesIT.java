@@ -100,6 +100,7 @@ class PreferencesIT {
     }
 
     @Test
+    @SuppressWarnings("EnumOrdinal") // The list shows the themes in declaration order.
     void showsRestartNoticeAfterDataFolderChange() {
         for (Theme theme : Theme.values()) {
             preferencesStore.save(UserPreferences.DEFAULTS);

@@ -131,7 +131,7 @@ class ReopenNavigationIT {
         assertEquals("3 problems", Fx.get(count::getText));
         KeyboardDriver.pressChordOn(count, KeyCode.SPACE);
         Window popup = Fx.get(() -> Window.getWindows().stream()
-                .filter(each -> each != stage && each.isShowing())
+                .filter(each -> !each.equals(stage) && each.isShowing())
                 .findFirst()
                 .orElseThrow());
         Screenshots.takeInBothThemes(popup, "problem-list", theme -> {});

@@ -22,7 +22,6 @@ import javafx.beans.value.ObservableValue;
  * about a router's DHCP settings without logging in to it.
  */
 public final class DhcpLeaseCheck {
-    private final PageContext context;
     private final NetworkScanner networkScanner;
     private final DraftModel model;
     private final ObservableValue<Optional<AddressClaims>> claims;
@@ -31,7 +30,6 @@ public final class DhcpLeaseCheck {
     DhcpLeaseCheck(
             PageContext context, ObservableValue<Optional<AddressClaims>> claims, NetworkScanner networkScanner) {
         this.networkScanner = networkScanner;
-        this.context = context;
         this.model = context.draft();
         this.claims = claims;
         this.query = new AsyncValue<>(context.background(), context.ui());

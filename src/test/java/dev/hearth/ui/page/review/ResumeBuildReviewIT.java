@@ -100,7 +100,7 @@ class ResumeBuildReviewIT {
                         entry -> {
                             if (entry.event() instanceof RunEvent.StepDone done
                                     && done.step().value().equals("cluster/start-server")) {
-                                handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+                                var _ = handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
                             }
                         },
                         line -> {}));

@@ -34,7 +34,7 @@ class ReviewTextsTest {
         "89,90,range 1 2"
     })
     void formatsDurationsInMinutes(int minSeconds, int maxSeconds, String expected) {
-        String[] parts = expected.split(" ");
+        String[] parts = expected.split(" ", -1);
         Map<String, String> arguments = parts.length == 3
                 ? Map.of("least", parts[1], "most", parts[2])
                 : parts.length == 2 ? Map.of("minutes", parts[1]) : Map.of();

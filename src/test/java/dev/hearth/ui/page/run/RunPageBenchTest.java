@@ -185,7 +185,7 @@ class RunPageBenchTest {
                         for (int i = 0; i < 20; i++) {
                             view.toggleExpanded(0);
                         }
-                        return (System.nanoTime() - start) / 10 / 1e6;
+                        return (System.nanoTime() - start) / 10.0 / 1e6;
                     }));
         }
         StepStatus[] statuses = {StepStatus.PROBING, StepStatus.ACTING, StepStatus.VERIFYING, StepStatus.DONE};

@@ -170,7 +170,7 @@ class RunPageIT {
         resize(stage, WIDTH / 2);
         assertEquals(
                 List.of(),
-                Fx.get(() -> ClippingCheck.findClipped((Parent) activity.getParent())).stream()
+                Fx.get(() -> ClippingCheck.findClipped(activity.getParent())).stream()
                         .filter(cut -> cut.contains("run-now"))
                         .toList());
         double height = activity.getHeight();
@@ -424,9 +424,9 @@ class RunPageIT {
     /** Returns the index of the first visible row. */
     private static int firstVisibleRow(TreeView<?> list) {
         return list.lookupAll(".tree-cell").stream()
-                .map(TreeCell.class::cast)
+                .<TreeCell<?>>map(node -> (TreeCell<?>) node)
                 .filter(cell -> !cell.isEmpty() && cell.isVisible() && cell.getLayoutY() + cell.getHeight() > 1)
-                .mapToInt(TreeCell::getIndex)
+                .mapToInt(cell -> cell.getIndex())
                 .min()
                 .orElse(-1);
     }

@@ -34,7 +34,6 @@ import javafx.beans.value.ObservableValue;
  * draft, and going back keeps the input. Used only on the FX thread.
  */
 public final class ExistingClusterImportViewModel implements ImportMethodViewModel {
-    private final PageContext context;
     private final ImportCluster importCluster;
     private final ClusterStore clusterStore;
     private final DraftModel draft;
@@ -64,7 +63,6 @@ public final class ExistingClusterImportViewModel implements ImportMethodViewMod
             ClusterStore clusterStore) {
         this.importCluster = importCluster;
         this.clusterStore = clusterStore;
-        this.context = context;
         this.draft = new DraftModel(
                 candidate -> ClusterDraftValidator.validate(isolateServer(candidate)),
                 ClusterDraft.empty().withNodes(List.of(new Node("server", "", "", "", "", Ssh.empty()))));

@@ -11,13 +11,11 @@ import javafx.beans.value.ObservableValue;
 
 /** The keys that the SSH agent offers. They are reloaded whenever agent authentication is selected. */
 public final class SshAgentKeys {
-    private final PageContext context;
     private final LocalSshSettings sshSettings;
     private final AsyncValue<Optional<List<AgentKey>>> query;
 
     public SshAgentKeys(PageContext context, LocalSshSettings sshSettings) {
         this.sshSettings = sshSettings;
-        this.context = context;
         this.query = new AsyncValue<>(context.background(), context.ui());
     }
 
