@@ -113,7 +113,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(3, nodeNames().size());
         assertEquals(ExitCodes.OK, run("remove-node", plan, "node2", "--confirm", "node2"), this::output);
         assertEquals(List.of("node1", "node3"), nodeNames());
-        assertTrue(out.toString().contains("not reachable"), this::output);
+        assertTrue(out.toString().contains("node2 is unreachable"), this::output);
     }
 
     @Test
@@ -121,7 +121,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         build(3, "control-plane");
         api().objects().cordon("node3");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        assertTrue(out.toString().contains("removal that did not end: node3"), this::output);
+        assertTrue(out.toString().contains("unfinished removal: node3"), this::output);
         assertTrue(api().nodes().stream().noneMatch(KubernetesNode::isLeaving));
     }
 

@@ -78,12 +78,12 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
                         old.components()));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
-        assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::output);
+        assertTrue(out.toString().contains("Newer versions are available: kube-vip v99.0.0."), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
 
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
-        assertTrue(out.toString().contains("Planned from now on: kube-vip v99.0.0."), this::output);
+        assertTrue(out.toString().contains("The plan now specifies kube-vip v99.0.0."), this::output);
         assertEquals(1, adapters.useCases().manageSnapshots().list(spec()).all().size());
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
@@ -150,9 +150,9 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
                         old.components()));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
-        assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::output);
+        assertTrue(out.toString().contains("Newer versions are available: kube-vip v99.0.0."), this::output);
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
-        assertTrue(out.toString().contains("Planned from now on: kube-vip v99.0.0."), this::output);
+        assertTrue(out.toString().contains("The plan now specifies kube-vip v99.0.0."), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertEquals(Set.of(running), versions());
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);

@@ -57,7 +57,7 @@ record ReleaseUrlResolver(URI base, @Nullable URI mirrorRoot) {
         }
         requireSupported(uri);
         if (isHttp(base) && !isHttp(uri)) {
-            throw new URISyntaxException(text, "a releases.yaml of the web names no local file");
+            throw new URISyntaxException(text, "a remote releases.yaml must not refer to a local file");
         }
         return uri.toString().replace("+", "%2B");
     }
@@ -65,11 +65,11 @@ record ReleaseUrlResolver(URI base, @Nullable URI mirrorRoot) {
     private static URI requireSupported(URI uri) throws URISyntaxException {
         boolean isFile = "file".equalsIgnoreCase(uri.getScheme()) && uri.getRawPath() != null;
         if (!isFile && !(isHttp(uri) && uri.getHost() != null)) {
-            throw new URISyntaxException(uri.toString(), "not an http, https or file address");
+            throw new URISyntaxException(uri.toString(), "not an http, https or file URL");
         }
         if (uri.getRawUserInfo() != null) {
             throw new URISyntaxException(
-                    SecretMasker.maskUrlCredentials(uri.toString()), "a name and password in it are not supported");
+                    SecretMasker.maskUrlCredentials(uri.toString()), "credentials in the URL are not supported");
         }
         return uri;
     }

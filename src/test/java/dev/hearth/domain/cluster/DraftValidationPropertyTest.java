@@ -103,7 +103,7 @@ class DraftValidationPropertyTest {
                 }
             }
         });
-        assertTrue(specs[0] > 100 && specs[0] < 900, () -> specs[0] + " of the drafts are right");
+        assertTrue(specs[0] > 100 && specs[0] < 900, () -> specs[0] + " drafts are valid");
         assertTrue(seen.size() >= 8, () -> "too few distinct problem codes: " + seen);
     }
 

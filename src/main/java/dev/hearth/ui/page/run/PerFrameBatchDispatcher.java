@@ -9,7 +9,7 @@ import javafx.animation.AnimationTimer;
 
 /**
  * Delivers items from other threads to the FX thread in one batch per frame, and costs nothing while idle. Submitting
- * one FX task per log line would freeze the window (platform notes, section 5).
+ * one FX task per log line would freeze the window.
  */
 public final class PerFrameBatchDispatcher implements FxThreadBatchDispatcher {
     /** The maximum number of items per frame, so that a flood of items leaves time for rendering. */
