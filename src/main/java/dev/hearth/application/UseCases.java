@@ -101,8 +101,8 @@ public class UseCases {
     }
 
     /**
-     * Returns Git access for use outside a run. An existing deploy key is looked up in the cluster that the stored plan
-     * describes.
+     * Returns a factory for Git connections made outside an engine run. If a connection needs an existing deploy key,
+     * the key is read from the cluster named in the stored plan.
      */
     public GitRemoteFactory gitRemotes() {
         return adapters.git(findDeployKey()::inStoredCluster);

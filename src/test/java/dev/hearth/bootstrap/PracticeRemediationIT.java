@@ -166,7 +166,7 @@ class PracticeRemediationIT {
     }
 
     @Test
-    void repairDoesNotRemediateWithoutCluster() throws Exception {
+    void repairAppliesNoPreflightFixesWhenNoClusterExists() throws Exception {
         adapters.homelab().setFault(SimulatedFault.OLD_VIP, true);
         ClusterSpec spec = spec(PreflightDecisions.NONE.toggleRemediations(List.of("node2/old.vip"), true));
         assertEquals(

@@ -157,8 +157,8 @@ final class SpeculativeProbe implements StepContext {
     }
 
     /**
-     * Records that the probe requires the given step to have succeeded. That step's outcome is not known yet, so the
-     * probe's result will be discarded.
+     * Records that the probe depends on the success of {@code dependency}. A speculative probe runs before that outcome
+     * is known, so the engine discards the result of a probe that calls this method.
      */
     @Override
     public void requireSucceeded(StepId dependency) {

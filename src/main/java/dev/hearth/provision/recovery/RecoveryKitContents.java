@@ -47,9 +47,9 @@ final class RecoveryKitContents {
     }
 
     /**
-     * Returns the existing Secrets that issuers sign with: ACME account keys, because rate limits are tied to the
-     * account, and the CA that Hearth created, because it has been installed on devices manually. Other CAs are the
-     * user's responsibility; including one that renews itself would make the kit outdated at every renewal.
+     * Returns the cert-manager issuer Secrets to back up in the recovery kit. ACME account keys are included because
+     * rate limits are tied to the account. Hearth's private CA is included because users have installed it on their
+     * devices. Other CAs are left out: the user manages them, and each automatic renewal would make the kit outdated.
      */
     static List<LiveObject> issuerSecrets(KubernetesApi api) throws ProblemException, InterruptedException {
         List<LiveObject> issuers =

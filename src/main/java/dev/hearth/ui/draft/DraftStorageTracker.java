@@ -81,7 +81,10 @@ final class DraftStorageTracker {
         }
     }
 
-    /** Returns the number of drafts that were open before this one. Does not block while another thread saves. */
+    /**
+     * Returns the zero-based index of the current draft among the drafts opened so far. Does not wait for a save in
+     * progress.
+     */
     int draftIndex() {
         return previousNames.size();
     }

@@ -53,7 +53,8 @@ public final class DelayedBusyIndicator<S> extends ObservableValueBase<S> {
     }
 
     /**
-     * Returns a value that keeps showing the previous state during the delay.
+     * Returns a value that follows {@code source} but reports a busy state only after a short delay, so that fast
+     * operations do not flash a busy indicator. Until then, it keeps the previous state.
      *
      * @param isBusy whether a state is displayed as a busy indicator
      * @param idle the state before any request, after a cancellation, or after switching clusters; it removes the

@@ -231,7 +231,7 @@ public final class WizardViewModel {
         recomputeStates();
     }
 
-    /** Opens a cluster whose pages were completed earlier, and marks the given pages as reached. */
+    /** Reopens the wizard for a saved cluster at page {@code id}, and marks the pages in {@code before} as visited. */
     public void reopen(List<PageId> before, PageId id) {
         visitedInputs.clear();
         attempted.clear();

@@ -73,7 +73,7 @@ class ApiServerProbeIT {
     }
 
     @Test
-    void reportsFailedPingForOtherKubernetesDistribution() throws Exception {
+    void recognizesKubernetesApiServerThatRejectsK3sPing() throws Exception {
         startTlsServer();
         stub("/ping", 403, "application/json", "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": 403}");
         assertEquals(Optional.of(new ApiPingResult(false, SANS, "")), probe());

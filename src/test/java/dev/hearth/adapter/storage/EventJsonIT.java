@@ -120,7 +120,7 @@ class EventJsonIT {
     }
 
     @Test
-    void readsUnknownMessageKeyAsEnglishTextAndSkipsUnknownFacts() {
+    void parsesNewerJournalEntryUsingStoredTextAndKnownFactsOnly() {
         StepEvidence evidence =
                 StepEvidence.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
         String line = json.toLine(new JournalEntry(1, AT, new RunEvent.StepSatisfied(STEP, evidence)))

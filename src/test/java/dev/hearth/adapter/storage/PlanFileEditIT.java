@@ -74,7 +74,7 @@ class PlanFileEditIT {
     }
 
     @Test
-    void rewritesPlanWithoutNodeList() throws Exception {
+    void rewritesWholeFileWhenPlanHasNoNodesKey() throws Exception {
         Path plan = write("name: home\n");
         List<ClusterDraft.Node> nodes =
                 List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty()));

@@ -52,7 +52,7 @@ class PlatformDraftParserTest {
     }
 
     @Test
-    void defaultsToPrivateCaWithoutRepository() {
+    void emptyDraftDefaultsToPrivateCaAndNoGitRepository() {
         assertEquals(
                 new PlatformSpec(
                         "home.arpa",

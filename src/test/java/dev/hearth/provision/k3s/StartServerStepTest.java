@@ -117,7 +117,7 @@ class StartServerStepTest {
     }
 
     @Test
-    void doesNotStartServerThatNeverJoined() throws Exception {
+    void startsOnlyServersThatHaveJoinedTheCluster() throws Exception {
         fixture.withFacts(2, "old.unit=k3s inactive\nold.data=server\n").withFacts(3, "");
         assertEquals(List.of("node1"), serversToStart());
     }

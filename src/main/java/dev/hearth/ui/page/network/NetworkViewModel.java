@@ -183,7 +183,7 @@ public final class NetworkViewModel implements PageModel {
         return claims.map(value -> value.map(AddressClaims::conflicts).orElse(List.of()));
     }
 
-    /** Returns the check of the router's DHCP range, as far as it can be observed. */
+    /** Returns the check that compares observed DHCP leases with the planned DHCP range. */
     public DhcpLeaseCheck router() {
         return router;
     }

@@ -132,7 +132,7 @@ class BuildSummaryTest {
     }
 
     @Test
-    void failedStepIsNeitherVerifiedNorLinked() {
+    void omitsArgoCdVerificationAndLinkWhenItsCheckFails() {
         BuildSummary summary = summaryOf("cluster/https", "cluster/routes", "cluster/argo-cd-page!");
         assertFalse(summary.ready());
         assertEquals(Optional.empty(), summary.observationOf(VerificationItem.ARGO_CD));

@@ -138,7 +138,7 @@ public final class PreflightViewModel {
         return isResultCurrent() && unresolvedFindings().isEmpty();
     }
 
-    /** Returns the findings that block the build. Also empty if there is no report. */
+    /** Returns the findings that block the build, or an empty list if there is no preflight report yet. */
     public List<Finding> unresolvedFindings() {
         return state.get()
                 .report()
