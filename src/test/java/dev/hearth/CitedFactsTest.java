@@ -37,7 +37,7 @@ class CitedFactsTest {
             cited = sources.filter(Files::isRegularFile)
                     .map(CitedFactsTest::readFile)
                     // A citation may be wrapped across the lines of a comment.
-                    .map(text -> text.replaceAll("\\n\\s*(\\*|//) ", " "))
+                    .map(text -> text.replaceAll("\\n\\s*(\\*|//) +", " "))
                     .flatMap(text -> CITATION.matcher(text).results())
                     .map((MatchResult match) -> match.group(1))
                     .collect(Collectors.toCollection(TreeSet::new));

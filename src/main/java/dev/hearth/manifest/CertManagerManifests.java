@@ -73,10 +73,9 @@ public final class CertManagerManifests {
 
     /** Returns whether the deployed controller uses public resolvers, as configured by {@link #install}. */
     public static boolean usesPublicResolvers(LiveObject controller) {
-        return controller
-                .items("spec", "template", "spec", "containers")
-                .toString()
-                .contains(RESOLVERS_FLAG);
+        return controller.items("spec", "template", "spec", "containers").stream()
+                .flatMap(container -> container.stringList("args").stream())
+                .anyMatch(argument -> argument.startsWith(RESOLVERS_FLAG));
     }
 
     /** Returns a valid object without side effects, for testing the admission webhook. */

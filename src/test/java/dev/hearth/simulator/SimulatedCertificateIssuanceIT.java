@@ -285,6 +285,23 @@ class SimulatedCertificateIssuanceIT {
     }
 
     @Test
+    void keepsDnsCredentialWhileUserCertificateUsesAcmeIssuer() throws Exception {
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        api().apply(YamlDocuments.toManifest(
+                YamlDocuments.parse("""
+                apiVersion: cert-manager.io/v1
+                kind: Certificate
+                metadata: {name: nas, namespace: default}
+                spec: {secretName: nas, dnsNames: [nas.example.com], issuerRef: {kind: ClusterIssuer, name: %s}}
+                """.formatted(issuer())).getFirst()));
+
+        assertEquals(RunEvent.Outcome.READY, apply(withPrivateCa()), this::describeFailures);
+
+        ObjectRef credential = new ObjectRef("bitnami.com/v1alpha1", "SealedSecret", "cert-manager", "dns-credential");
+        assertTrue(objects().get(credential).isPresent(), "the issuer needs the credential to renew the certificate");
+    }
+
+    @Test
     void prunesUnusedIssuersButKeepsUserObjects() throws Exception {
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         assertEquals(RunEvent.Outcome.READY, apply(withPrivateCa()), this::describeFailures);

@@ -18,6 +18,7 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.PrunePlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * After the plan has switched to another certificate source, removes the previous source's issuers, their supporting
@@ -99,9 +100,8 @@ final class RemoveUnusedIssuersStep implements Step {
         }
         boolean credentialInUse = objects.list(CertManagerManifests.API, "ClusterIssuer", "", "").stream()
                 .filter(issuer -> !obsolete.contains(issuer.ref()) || inUse.contains(issuer.ref()))
-                .anyMatch(issuer -> issuer.items("spec", "acme", "solvers")
-                        .toString()
-                        .contains("name=" + AcmeIssuerManifests.CREDENTIAL.name()));
+                .flatMap(issuer -> issuer.items("spec", "acme", "solvers").stream())
+                .anyMatch(solver -> refersToCredential(solver.content()));
         obsolete.stream()
                 .filter(ref -> credentialInUse && ref.name().equals(AcmeIssuerManifests.CREDENTIAL.name()))
                 .forEach(inUse::add);
@@ -117,5 +117,12 @@ final class RemoveUnusedIssuersStep implements Step {
                         .text("spec", "issuerRef", "kind")
                         .filter(issuer.kind()::equals)
                         .isPresent();
+    }
+
+    /** Searches a solver recursively, because each DNS provider keeps its Secret reference in a different field. */
+    private static boolean refersToCredential(Map<?, ?> fields) {
+        return AcmeIssuerManifests.CREDENTIAL.name().equals(fields.get("name"))
+                || fields.values().stream()
+                        .anyMatch(value -> value instanceof Map<?, ?> nested && refersToCredential(nested));
     }
 }
