@@ -128,10 +128,9 @@ class SimulatedGitOpsIT {
         assertFalse(
                 files().keySet().stream().anyMatch(path -> path.contains("endpointslice")),
                 "Argo CD does not sync EndpointSlices");
-        assertTrue(objects()
-                .list("discovery.k8s.io/v1", "EndpointSlice", "", "")
-                .toString()
-                .contains("192.168.5.31"));
+        assertTrue(objects().list("discovery.k8s.io/v1", "EndpointSlice", "", "").stream()
+                .flatMap(slice -> slice.items("endpoints").stream())
+                .anyMatch(endpoint -> endpoint.stringList("addresses").contains("192.168.5.31")));
         assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
         assertEquals(List.of(), appliedSteps());
     }
