@@ -24,7 +24,7 @@ class RemediationCommandIT extends AbstractCommandTest {
         adapters.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
         adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--accept-new-host-keys"), this::output);
-        assertTrue(output().contains("add \"node2/net.fw\" to \"mend\" in the plan file"), this::output);
+        assertTrue(output().contains("add \"node2/net.fw\" to \"remediate\" in the plan file"), this::output);
         assertTrue(
                 output().contains("\n    ufw prepend allow from 192.168.5.11 to any port 8472 proto udp"),
                 this::output);
@@ -76,7 +76,7 @@ class RemediationCommandIT extends AbstractCommandTest {
         beforeRun = () -> adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--accept-new-host-keys"), this::output);
         assertTrue(out.toString().contains("Most likely cause of node2/join-server:"), this::output);
-        assertTrue(out.toString().contains("add \"node2/time.sync\" to \"mend\" in the plan file"), this::output);
+        assertTrue(out.toString().contains("add \"node2/time.sync\" to \"remediate\" in the plan file"), this::output);
 
         adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--json"), this::output);

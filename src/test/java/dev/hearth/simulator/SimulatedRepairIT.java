@@ -75,7 +75,7 @@ class SimulatedRepairIT {
         assertEquals(List.of("node2/config", "node2/reload"), appliedSteps().subList(0, 2));
         assertEquals(
                 List.of(
-                        "/etc/rancher/k3s/config.yaml differs: disable",
+                        "/etc/rancher/k3s/config.yaml differs from the plan: disable",
                         "running settings differ from the plan: disable"),
                 applyReasons().subList(0, 2));
         assertNoFurtherChanges();
