@@ -75,7 +75,7 @@ class RemediationCommandIT extends AbstractCommandTest {
         adapters.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
         beforeRun = () -> adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--accept-new-host-keys"), this::output);
-        assertTrue(out.toString().contains("Most likely cause of node2/join-server:"), this::output);
+        assertTrue(out.toString().contains("Most likely cause of the failure in node2/join-server:"), this::output);
         assertTrue(out.toString().contains("add \"node2/time.sync\" to \"remediate\" in the plan file"), this::output);
 
         adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
