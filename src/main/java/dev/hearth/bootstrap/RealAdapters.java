@@ -127,7 +127,7 @@ public final class RealAdapters implements Adapters {
 
     @Override
     public RecoveryKitStore recoveryKits() {
-        return recoveryKits.get();
+        return new LazyRecoveryKits(recoveryKits);
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class RealAdapters implements Adapters {
 
     @Override
     public LocalSshSettings ssh() {
-        return new OpenSshEnvironment(home);
+        return new LazyLocalSshSettings(new Lazy<>(() -> new OpenSshEnvironment(home)));
     }
 
     @Override
