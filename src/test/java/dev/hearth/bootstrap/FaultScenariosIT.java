@@ -318,7 +318,7 @@ class FaultScenariosIT {
                         .filter(RunEvent.StepActing.class::isInstance)
                         .map(RunEvent.StepActing.class::cast)
                         .filter(acting -> acting.step().value().equals("cluster/sealing-key"))
-                        .map(RunEvent.StepActing::reason)
+                        .map(acting -> acting.reason().english())
                         .findFirst());
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
         assertTrue(
