@@ -74,7 +74,7 @@ public final class Parallel {
     /**
      * Returns the first non-empty result and interrupts the remaining calls, or returns empty if there is none.
      *
-     * @throws Parallel if a call threw it before a result was found
+     * @throws E if a call threw it before a result was found
      */
     public static <T, R, E extends Exception> Optional<R> findFirst(List<T> items, Call<? super T, Optional<R>, E> call)
             throws E, InterruptedException {

@@ -31,7 +31,7 @@ public record ComponentHealth(
     public static ComponentHealth of(
             ComponentId id, String version, LocalizableMessage keyFigure, List<Problem> problems) {
         List<Problem> sorted = problems.stream()
-                .sorted(Comparator.comparing(ComponentHealth::stateFor, Comparator.comparing(State::urgency))
+                .sorted(Comparator.comparing(ComponentHealth::stateFor, Comparator.comparingInt(State::urgency))
                         .reversed())
                 .toList();
         State state = sorted.isEmpty() ? State.HEALTHY : stateFor(sorted.getFirst());

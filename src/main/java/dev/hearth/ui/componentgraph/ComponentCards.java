@@ -53,7 +53,7 @@ public final class ComponentCards {
                 // The list of planned changes already shows the problems, with links to their fields.
                 List.of(),
                 ordinals.stream()
-                        .filter(dryRun.changesByStep()::containsKey)
+                        .filter(ordinal -> dryRun.changesByStep().containsKey(ordinal))
                         .map(ordinal -> labels.step(prepared.plan().info(ordinal)))
                         .distinct()
                         .toList()));
@@ -66,7 +66,7 @@ public final class ComponentCards {
         if (ids.stream().anyMatch(dryRun.failed()::containsKey)) {
             return ComponentState.BLOCKED;
         }
-        if (ordinals.stream().anyMatch(dryRun.changesByStep()::containsKey)) {
+        if (ordinals.stream().anyMatch(ordinal -> dryRun.changesByStep().containsKey(ordinal))) {
             return ComponentState.PLANNED;
         }
         if (!ids.isEmpty() && ids.stream().allMatch(dryRun.satisfied()::containsKey)) {
