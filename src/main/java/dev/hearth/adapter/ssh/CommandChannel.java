@@ -99,7 +99,7 @@ final class CommandChannel {
      * Sends the input and ignores a broken pipe. A command may exit without reading all of its input, and its exit code
      * decides the result.
      */
-    private static void sendInput(ChannelExec channel, OutputStream stdin, StdinSource input) throws IOException {
+    private void sendInput(ChannelExec channel, OutputStream stdin, StdinSource input) throws IOException {
         try {
             input.writeTo(new Stdin(channel, stdin));
         } catch (Stdin.BrokenPipeException e) {
@@ -172,7 +172,7 @@ final class CommandChannel {
     }
 
     /** Fails writes to a closed channel. JSch silently drops them, and a 175 MB upload should stop early. */
-    private static final class Stdin extends OutputStream {
+    private final class Stdin extends OutputStream {
         private final ChannelExec channel;
         private final OutputStream out;
 
@@ -188,6 +188,10 @@ final class CommandChannel {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
+            // abandon() disconnects in the background. Until then, a cancelled upload could still complete.
+            if (abandoned) {
+                throw new BrokenPipeException(null);
+            }
             try {
                 out.write(bytes, offset, length);
             } catch (IOException e) {
@@ -211,7 +215,7 @@ final class CommandChannel {
             private static final long serialVersionUID = 1L;
 
             BrokenPipeException(@Nullable Throwable cause) {
-                super("nobody reads", cause);
+                super("the command no longer reads its input", cause);
             }
         }
     }
