@@ -11,7 +11,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The step list on the left. Pages that have been reached are clickable. */
+/** The step list on the left. Pages that can be opened are clickable. */
 final class StepperView extends CachingVBox {
     /** The height in pixels below which the steps move closer together to make space for the guide. */
     private static final double COMPACT_BELOW_HEIGHT = 660;
@@ -19,6 +19,7 @@ final class StepperView extends CachingVBox {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("close");
 
     private final WizardViewModel model;
+    private final String needsNodes;
     private final Map<PageId, StepperItem> items = new EnumMap<>(PageId.class);
 
     /**
@@ -28,6 +29,7 @@ final class StepperView extends CachingVBox {
      */
     StepperView(WizardViewModel model, Texts texts, Optional<? extends Region> guide) {
         this.model = model;
+        this.needsNodes = texts.get("step.needs-nodes");
         getStyleClass().add("h-stepper");
         setId("stepper");
         setAccessibleText(texts.get("step.list"));
@@ -59,12 +61,14 @@ final class StepperView extends CachingVBox {
     }
 
     private void refresh() {
-        items.forEach((id, item) -> item.show(
-                model.stateOf(id).get(),
-                id == model.currentProperty().get(),
-                model.isReached(id) && model.isApplicable(id),
-                model.isReached(id) && model.isApplicable(id)
-                        ? model.page(id).summary().getValue()
-                        : ""));
+        items.forEach((id, item) ->
+                item.show(model.stateOf(id).get(), id == model.currentProperty().get(), model.canOpen(id), note(id)));
+    }
+
+    private String note(PageId id) {
+        if (model.isReached(id)) {
+            return model.isApplicable(id) ? model.page(id).summary().getValue() : "";
+        }
+        return id == PageId.REVIEW || id == PageId.RUN ? needsNodes : "";
     }
 }

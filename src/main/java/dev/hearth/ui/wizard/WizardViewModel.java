@@ -133,6 +133,14 @@ public final class WizardViewModel {
         return visitedInputs.containsKey(id);
     }
 
+    /**
+     * Returns whether the user may open a page from the step list. The pages up to Review can be opened in any order,
+     * so that a plan can be written and saved before any node is reachable. Review guards the build itself.
+     */
+    public boolean canOpen(PageId id) {
+        return isApplicable(id) && (isReached(id) || id.compareTo(PageId.REVIEW) <= 0);
+    }
+
     /** Returns whether the page is currently part of the flow. */
     public boolean isApplicable(PageId id) {
         return page(id).applicable().getValue();
@@ -150,7 +158,7 @@ public final class WizardViewModel {
         }
     }
 
-    /** Focuses the field of a problem, on this page or on one that has been reached. */
+    /** Focuses the field of a problem, on this page or on one that can be opened. */
     public void navigateTo(Problem problem) {
         Optional.ofNullable(problem.field())
                 .flatMap(PageId::of)
@@ -168,14 +176,13 @@ public final class WizardViewModel {
     }
 
     /**
-     * Goes to the nearest earlier page that has been reached. A reopened cluster, for example, has not reached the Run
+     * Goes to the nearest earlier page that can be opened. A reopened cluster, for example, has not reached the Run
      * page.
      */
     public void back() {
         if (currentPage().mayGoBack().getValue()) {
             List<PageId> before = pageIds().subList(0, pageIds().indexOf(current.get())).stream()
-                    .filter(id -> isApplicable(id)
-                            && (isReached(id) || id == pageIds().getFirst()))
+                    .filter(this::canOpen)
                     .toList();
             if (!before.isEmpty()) {
                 show(before.getLast());
@@ -183,9 +190,9 @@ public final class WizardViewModel {
         }
     }
 
-    /** Goes to a page that has been reached. Does nothing for other pages, or while the current page cannot be left. */
+    /** Goes to a page if {@link #canOpen} allows it and the current page can be left. */
     public void goToReached(PageId id) {
-        if (isReached(id) && isApplicable(id) && currentPage().mayGoBack().getValue()) {
+        if (canOpen(id) && currentPage().mayGoBack().getValue()) {
             show(id);
         }
     }

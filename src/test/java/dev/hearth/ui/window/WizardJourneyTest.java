@@ -309,23 +309,31 @@ class WizardJourneyTest {
     }
 
     @Test
-    void reopeningMakesVisitedPagesAccessible() {
+    void opensPagesUpToReviewWithoutCheckingNodesButDoesNotBuild() {
+        review.setPreflightBlocker(nodes.preflight()::findBlocker);
         draft.set(UiSamples.draft());
+
         wizard.goToReached(PageId.REVIEW);
-        assertEquals(PageId.NETWORK, wizard.currentProperty().get());
+        assertEquals(PageId.REVIEW, wizard.currentProperty().get());
+
+        wizard.next();
+        assertTrue(draft.preparedProperty().get().isEmpty());
+        assertEquals(
+                ProblemCode.CHECKS_OPEN, review.problems().getValue().getFirst().code());
+    }
+
+    @Test
+    void reopeningMarksEarlierPagesAsVisited() {
+        draft.set(UiSamples.draft());
         wizard.reopen(List.of(PageId.NETWORK), PageId.REVIEW);
         assertEquals(
                 List.of(PageStatus.VALID, PageStatus.EMPTY),
                 List.of(
                         wizard.stateOf(PageId.NETWORK).get(),
                         wizard.stateOf(PageId.NODES).get()));
+
         wizard.back();
-        assertEquals(PageId.NETWORK, wizard.currentProperty().get());
-        wizard.goToReached(PageId.REVIEW);
-        assertEquals(PageId.REVIEW, wizard.currentProperty().get());
-        wizard.restart(PageId.NETWORK);
-        wizard.goToReached(PageId.REVIEW);
-        assertEquals(PageId.NETWORK, wizard.currentProperty().get());
+        assertEquals(PageId.NODES, wizard.currentProperty().get());
     }
 
     @Test
