@@ -156,7 +156,7 @@ final class PlanRunner {
         Consumer<JournalEntry> collector = entry -> {
             switch (entry.event()) {
                 case RunEvent.StepWouldAct planned -> changes.addAll(planned.changes());
-                case RunEvent.StepUnknown unknown -> changes.addAll(unknown.changes());
+                case RunEvent.StepUnknown unknown -> changes.addAll(unknown.allChanges());
                 case RunEvent.StepFailed failed -> failures.put(failed.step(), failed.problem());
                 default -> {}
             }

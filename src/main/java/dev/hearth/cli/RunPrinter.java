@@ -51,9 +51,9 @@ final class RunPrinter implements Consumer<JournalEntry> {
                 printChanges(planned.changes());
             }
             case RunEvent.StepUnknown unknown -> {
-                changeCount += unknown.changes().size();
+                changeCount += unknown.allChanges().size();
                 printStep(entry, unknown, texts.get("cli.unknown"), unknown.after());
-                printChanges(unknown.changes());
+                printChanges(unknown.allChanges());
             }
             case RunEvent.StepActing acting -> {
                 changeCount += acting.changes().size();

@@ -51,6 +51,14 @@ public interface ArtifactRepository {
     CachedFile fetch(ReleaseFile download, TransferListener listener) throws ProblemException, InterruptedException;
 
     /**
+     * Downloads a text file for a dry run, without caching it or recording its checksum. The text may not have been
+     * verified, so it must only be displayed, never applied.
+     *
+     * @throws ProblemException DOWNLOAD_FAILED
+     */
+    String preview(ReleaseFile download) throws ProblemException, InterruptedException;
+
+    /**
      * Returns a text that the same build of Hearth cached with {@link #storeDerived}. Entries may be evicted at any
      * time.
      */

@@ -21,6 +21,7 @@ import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeCommands;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.component.ImagePrePullSource;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.UpstreamManifests;
@@ -85,11 +86,41 @@ public final class PullImagesStep implements Step {
                         required.isEmpty()
                                 ? MessageKey.NO_IMAGES_TO_PULL.of()
                                 : MessageKey.IMAGES_PRESENT.of(required.size()))
-                : new ProbeResult.Needed(
-                        MessageKey.IMAGES_TO_PULL.of(absent.size()),
-                        absent.stream()
-                                .map(image -> new PlannedChange(PlannedChange.Verb.DOWNLOAD, image, node.name()))
-                                .toList());
+                : new ProbeResult.Needed(MessageKey.IMAGES_TO_PULL.of(absent.size()), toChanges(absent));
+    }
+
+    @Override
+    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        if (!ClusterDetectionResult.isNewCluster(context)) {
+            return List.of();
+        }
+        Set<String> images = new TreeSet<>();
+        for (ImagePrePullSource source : sources) {
+            try {
+                images.addAll(imagesOnEveryNode(new UpstreamManifests(ports.artifacts(), source.manifest())
+                        .preview(source.namespace(), workloadsOf(source))));
+            } catch (ProblemException e) {
+                // The step that applies this manifest reports that it could not be read.
+                break;
+            }
+        }
+        return toChanges(images);
+    }
+
+    private List<PlannedChange> toChanges(Set<String> images) {
+        return images.stream()
+                .map(image -> new PlannedChange(PlannedChange.Verb.DOWNLOAD, image, node.name()))
+                .toList();
+    }
+
+    private static UpstreamManifests.Transformer workloadsOf(ImagePrePullSource source) {
+        return files -> WorkloadImages.filterWorkloads(files.getFirst(), source.namespace());
+    }
+
+    private Set<String> imagesOnEveryNode(List<KubernetesManifest> workloads) {
+        return Set.copyOf(WorkloadImages.of(
+                        workloads.stream().map(YamlDocuments::mutableContent).toList())
+                .imagesOnEveryNode(spec.nodes().size()));
     }
 
     @Override
@@ -118,14 +149,9 @@ public final class PullImagesStep implements Step {
         Set<String> required = new TreeSet<>();
         for (ImagePrePullSource source : sources) {
             List<KubernetesManifest> workloads = new UpstreamManifests(ports.artifacts(), source.manifest())
-                    .manifests(
-                            source.namespace(),
-                            files -> WorkloadImages.filterWorkloads(files.getFirst(), source.namespace()));
+                    .manifests(source.namespace(), workloadsOf(source));
             if (!isInstalled(workloads, objects)) {
-                required.addAll(WorkloadImages.of(workloads.stream()
-                                .map(YamlDocuments::mutableContent)
-                                .toList())
-                        .imagesOnEveryNode(spec.nodes().size()));
+                required.addAll(imagesOnEveryNode(workloads));
             }
         }
         return required;

@@ -16,6 +16,7 @@ import dev.hearth.port.TransferListener;
 import dev.hearth.support.VerificationCache;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -134,6 +135,19 @@ public final class ArtifactCache implements ArtifactRepository {
                 firstSeenChecksums.record(download.name(), download.url(), fetched.sha256());
             }
             return fetched;
+        } catch (IOException e) {
+            throw DiskSpaceCheck.toProblem(folder, e);
+        }
+    }
+
+    @Override
+    public String preview(ReleaseFile download) throws ProblemException, InterruptedException {
+        try (DownloadLocks.Handle _ = contentStore.lock(download.url())) {
+            PartialDownload part = contentStore.partialFile(download.url());
+            reader.download(URI.create(download.url()), part, TransferListener.noOp());
+            byte[] content = Files.readAllBytes(part.file());
+            part.discard();
+            return new String(content, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw DiskSpaceCheck.toProblem(folder, e);
         }

@@ -117,6 +117,10 @@ final class RunEventJsonBinding {
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonSetter(nulls = Nulls.SET)
         Problem suspectedCause();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<PlannedChange> predicted();
     }
 
     interface ChangeFields {
@@ -156,9 +160,11 @@ final class RunEventJsonBinding {
                 json.set(field, message);
             }
         }
-        for (JsonNode change : json.path("changes")) {
-            if (change instanceof ObjectNode object) {
-                nestMessages(object);
+        for (String list : List.of("changes", "predicted")) {
+            for (JsonNode change : json.path(list)) {
+                if (change instanceof ObjectNode object) {
+                    nestMessages(object);
+                }
             }
         }
         if (json.has("evidence")) {

@@ -32,6 +32,7 @@ public enum MessageKey {
     // Downloads and images
     FILES_CACHED("count", "sources"),
     FILES_NOT_CACHED("count", "total"),
+    OBJECTS_NOT_LISTED("cause"),
     FILES_DOWNLOADED("count", "total"),
     MEGABYTES_TRANSFERRED("done", "total"),
     CHECKSUM_PINNED,

@@ -126,7 +126,8 @@ final class StepRunner {
                 case ProbeResult.Impossible probe -> failed(probe.problem());
             };
         } catch (MissingOutputException e) {
-            return StepResult.of(new RunEvent.StepUnknown(id, e.key().name(), step.plannedChanges()));
+            return StepResult.of(
+                    new RunEvent.StepUnknown(id, e.key().name(), step.plannedChanges(), step.predictChanges(context)));
         }
     }
 

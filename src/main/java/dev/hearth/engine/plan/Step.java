@@ -40,6 +40,15 @@ public interface Step {
     }
 
     /**
+     * Returns the changes beyond {@link #plannedChanges} that follow from the outputs of earlier steps or from files
+     * that must be read first, such as the objects of an upstream manifest. A dry run calls it when the probe lacks an
+     * output. It must not change anything.
+     */
+    default List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        return List.of();
+    }
+
+    /**
      * Applies the change. It must be idempotent. Returning does not mean that the step is done, because the engine
      * probes until it is satisfied.
      *

@@ -8,6 +8,7 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +52,22 @@ public sealed interface RunEvent {
      *
      * @param after what it depends on: a step id, or the name of an output that a step will produce
      * @param changes the changes that would be made, as far as they are known
+     * @param predicted further changes that the step predicts without a probe
      */
-    record StepUnknown(StepId step, String after, List<PlannedChange> changes) implements StepEvent {
+    record StepUnknown(StepId step, String after, List<PlannedChange> changes, List<PlannedChange> predicted)
+            implements StepEvent {
         public StepUnknown {
             changes = List.copyOf(changes);
+            predicted = List.copyOf(predicted);
+        }
+
+        public StepUnknown(StepId step, String after, List<PlannedChange> changes) {
+            this(step, after, changes, List.of());
+        }
+
+        /** Returns the known changes followed by the predicted ones. */
+        public List<PlannedChange> allChanges() {
+            return Stream.concat(changes.stream(), predicted.stream()).toList();
         }
     }
 

@@ -141,7 +141,7 @@ public record StepState(
                 finish(StepStatus.NEEDED, at).with(new Work(0, e.reason(), e.changes(), e.drifted(), ""));
             case RunEvent.StepUnknown e ->
                 finish(StepStatus.NEEDED, at)
-                        .with(new Work(0, LocalizableMessage.EMPTY, e.changes(), false, e.after()));
+                        .with(new Work(0, LocalizableMessage.EMPTY, e.allChanges(), false, e.after()));
             case RunEvent.StepFailed e -> finish(StepStatus.FAILED, at).withFailure(e.problem(), null);
             case RunEvent.StepSkipped e -> finish(StepStatus.SKIPPED, at).withFailure(null, e.rootFailure());
             case RunEvent.StepCancelled e -> finish(StepStatus.CANCELLED, at);

@@ -134,12 +134,12 @@ public final class ArgoCdSteps {
         return List.of(
                 new ApplyManifestsStep(
                         install,
-                        context -> {
+                        upstream.toCustomizedSource(context -> {
                             Optional<String> key = findHostKey(repository);
-                            return upstream.manifests(
+                            return new UpstreamManifests.Customization(
                                     List.of(platform.git(), key),
                                     files -> ArgoCdManifests.install(files.getFirst(), platform.git(), key));
-                        },
+                        }),
                         spec,
                         ports),
                 new ApplyManifestsStep(

@@ -17,7 +17,9 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.manifest.PrunePlan;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +51,15 @@ final class CreateApplicationsStep implements Step {
     @Override
     public StepInfo info() {
         return info;
+    }
+
+    @Override
+    public List<PlannedChange> predictChanges(StepContext context) {
+        return ClusterDetectionResult.isNewCluster(context)
+                ? treeBuilder.applicationRefs().stream()
+                        .map(ObjectChanges::create)
+                        .toList()
+                : List.of();
     }
 
     @Override

@@ -15,11 +15,14 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ClusterDetectionResult;
+import dev.hearth.provision.step.ObjectChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Enables automatic sync and self-healing, and creates the root Application (app of apps). Nothing is pruned.
@@ -40,6 +43,19 @@ final class EnableAutoSyncStep implements Step {
     @Override
     public StepInfo info() {
         return info;
+    }
+
+    @Override
+    public List<PlannedChange> predictChanges(StepContext context) {
+        if (!ClusterDetectionResult.isNewCluster(context)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        treeBuilder.applicationRefs().stream()
+                                .map(application -> ObjectChanges.update(application, "cluster")),
+                        Stream.of(PodRestartSnapshot.CONFIG_MAP, ArgoCdManifests.application(GitOpsLayout.ROOT))
+                                .map(ObjectChanges::create))
+                .toList();
     }
 
     @Override

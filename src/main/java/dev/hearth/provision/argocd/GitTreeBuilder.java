@@ -69,6 +69,13 @@ final class GitTreeBuilder {
         this.ports = ports;
     }
 
+    /** Returns the Applications of the components, without the root Application. */
+    List<ObjectRef> applicationRefs() {
+        return applications.stream()
+                .map(application -> ArgoCdManifests.application(application.name()))
+                .toList();
+    }
+
     GitOpsLayout build(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = api(context);
         Map<String, Map<ObjectRef, KubernetesManifest>> components = new LinkedHashMap<>();

@@ -20,8 +20,7 @@ import java.util.stream.Collectors;
  * The snapshot is stored in a ConfigMap, because a run may end between taking and comparing it.
  */
 record PodRestartSnapshot(SortedMap<String, String> pods) {
-    private static final ObjectRef CONFIG_MAP =
-            new ObjectRef("v1", "ConfigMap", ArgoCdManifests.NAMESPACE, "hearth-hand-over");
+    static final ObjectRef CONFIG_MAP = new ObjectRef("v1", "ConfigMap", ArgoCdManifests.NAMESPACE, "hearth-hand-over");
     private static final String KEY = "pods";
 
     static PodRestartSnapshot capture(KubernetesApi api, List<String> namespaces)

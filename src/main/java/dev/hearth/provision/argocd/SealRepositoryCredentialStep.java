@@ -31,7 +31,12 @@ final class SealRepositoryCredentialStep implements Step {
 
     SealRepositoryCredentialStep(StepInfo info, PlannedGitRepository repository, ClusterSpec spec, StepPorts ports) {
         this.repository = repository;
-        this.delegate = SecretSealing.step(info, context -> desiredSecret(repository), spec, ports);
+        this.delegate = SecretSealing.step(
+                info,
+                ArgoCdManifests.repositorySecret(repository.url(), Map.of()).ref(),
+                context -> desiredSecret(repository),
+                spec,
+                ports);
         this.spec = spec;
         this.ports = ports;
     }

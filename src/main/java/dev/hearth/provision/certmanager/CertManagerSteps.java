@@ -88,13 +88,13 @@ final class CertManagerSteps {
                 && acme.servers().caaIdentifier().isPresent();
         steps.add(new ApplyManifestsStep(
                 install,
-                context -> {
+                upstream.toCustomizedSource(context -> {
                     boolean usePublicResolvers = context.find(PlatformOutputKeys.USE_PUBLIC_RESOLVERS)
                             .orElse(isPublicCa);
-                    return upstream.manifests(
+                    return new UpstreamManifests.Customization(
                             usePublicResolvers,
                             files -> CertManagerManifests.install(files.getFirst(), usePublicResolvers));
-                },
+                }),
                 spec,
                 ports));
         steps.add(new AwaitWebhookStep(webhook, CertManagerManifests.webhookTestObject(), spec, ports));

@@ -43,6 +43,7 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
     SealDnsCredentialStep(StepInfo info, DnsProvider provider, SecretStore secrets, ClusterSpec spec, StepPorts ports) {
         this.delegate = SecretSealing.step(
                 info,
+                desiredSecret(provider, Secret.of("")).ref(),
                 context -> desiredSecret(
                         provider,
                         secrets.find(SecretRef.dnsCredential())

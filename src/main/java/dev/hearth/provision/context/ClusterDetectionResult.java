@@ -2,6 +2,7 @@
 package dev.hearth.provision.context;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.engine.plan.StepContext;
 
 /**
  * The result of cluster detection.
@@ -10,4 +11,14 @@ import dev.hearth.domain.cluster.NodeSpec;
  *     the first
  * @param initialized whether any server has cluster data; if none has, the cluster is initialised on the lead server
  */
-public record ClusterDetectionResult(NodeSpec leadServer, boolean initialized) {}
+public record ClusterDetectionResult(NodeSpec leadServer, boolean initialized) {
+    /**
+     * Returns whether detection has found that no cluster exists yet. Only then is it certain, without asking the API
+     * server, that every object will be created.
+     */
+    public static boolean isNewCluster(StepContext context) {
+        return context.find(OutputKeys.EXISTING_CLUSTER)
+                .filter(found -> !found.initialized())
+                .isPresent();
+    }
+}

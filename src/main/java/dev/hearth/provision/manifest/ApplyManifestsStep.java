@@ -20,10 +20,12 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.SealedSecretSpec;
 import dev.hearth.manifest.WorkloadImages;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +66,28 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
     @FunctionalInterface
     public interface ManifestSource {
         List<KubernetesManifest> manifests(StepContext context) throws ProblemException, InterruptedException;
+
+        /** Returns the objects for a dry run, which may have neither the API server nor the downloaded files. */
+        default List<ObjectRef> previewObjects(StepContext context) throws ProblemException, InterruptedException {
+            return manifests(context).stream().map(KubernetesManifest::ref).toList();
+        }
+
+        /** Returns this source with a fixed preview, for a manifest that can be built only in a running cluster. */
+        default ManifestSource previewedAs(ObjectRef object) {
+            ManifestSource original = this;
+            return new ManifestSource() {
+                @Override
+                public List<KubernetesManifest> manifests(StepContext context)
+                        throws ProblemException, InterruptedException {
+                    return original.manifests(context);
+                }
+
+                @Override
+                public List<ObjectRef> previewObjects(StepContext context) {
+                    return List.of(object);
+                }
+            };
+        }
 
         /**
          * Returns a source for manifests that depend only on the plan. They are built on first use and cached for later
@@ -145,6 +169,24 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
     @Override
     public List<KubernetesManifest> manifests(StepContext context) throws ProblemException, InterruptedException {
         return source.manifests(context);
+    }
+
+    /** If the manifest cannot be read, one change says so, because the list would otherwise look complete. */
+    @Override
+    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        if (!ClusterDetectionResult.isNewCluster(context)) {
+            return List.of();
+        }
+        try {
+            return source.previewObjects(context).stream()
+                    .map(ObjectChanges::create)
+                    .toList();
+        } catch (ProblemException e) {
+            LocalizableMessage cause = LocalizableMessage.words(
+                    e.problem().code().id(), e.problem().detail());
+            return List.of(
+                    new PlannedChange(PlannedChange.Verb.CREATE, MessageKey.OBJECTS_NOT_LISTED.of(cause), "cluster"));
+        }
     }
 
     @Override

@@ -3,10 +3,12 @@ package dev.hearth.provision.manifest;
 
 import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.ManifestListSerializer;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.ArtifactRepository;
@@ -35,6 +37,19 @@ public final class UpstreamManifests {
     @FunctionalInterface
     public interface Transformer {
         List<KubernetesManifest> transform(List<List<Map<String, Object>>> files);
+    }
+
+    /**
+     * A transformer with its inputs.
+     *
+     * @param dependsOn as for {@link #manifests}
+     */
+    public record Customization(Object dependsOn, Transformer transformer) {}
+
+    /** Chooses the customization when a step runs. */
+    @FunctionalInterface
+    public interface Customizer {
+        Customization customize(StepContext context) throws ProblemException;
     }
 
     private record CacheEntry(List<String> checksums, Object dependsOn, List<KubernetesManifest> manifests) {}
@@ -71,12 +86,71 @@ public final class UpstreamManifests {
         return current.manifests();
     }
 
+    /** Returns a source for manifests that depend only on the files. */
+    public ApplyManifestsStep.ManifestSource toSource(Transformer transformer) {
+        return toCustomizedSource(context -> new Customization("", transformer));
+    }
+
+    /** Returns a source for manifests that also depend on the plan or on earlier steps. */
+    public ApplyManifestsStep.ManifestSource toCustomizedSource(Customizer customizer) {
+        return new ApplyManifestsStep.ManifestSource() {
+            @Override
+            public List<KubernetesManifest> manifests(StepContext context)
+                    throws ProblemException, InterruptedException {
+                Customization chosen = customizer.customize(context);
+                return UpstreamManifests.this.manifests(chosen.dependsOn(), chosen.transformer());
+            }
+
+            @Override
+            public List<ObjectRef> previewObjects(StepContext context) throws ProblemException, InterruptedException {
+                Customization chosen = customizer.customize(context);
+                return preview(chosen.dependsOn(), chosen.transformer()).stream()
+                        .map(KubernetesManifest::ref)
+                        .toList();
+            }
+        };
+    }
+
+    /**
+     * Like {@link #manifests}, but for display only: files that are not cached yet are left for the download step,
+     * which verifies them. The result is cached by URL, so that repeating a dry run downloads nothing.
+     */
+    public List<KubernetesManifest> preview(Object dependsOn, Transformer transformer)
+            throws ProblemException, InterruptedException {
+        boolean allCached = true;
+        for (ReleaseFile file : files) {
+            allCached &= artifacts.findCached(file).isPresent();
+        }
+        if (allCached) {
+            return manifests(dependsOn, transformer);
+        }
+        String cacheKey = Sha256.hexOfParts(List.of("preview", files.toString(), dependsOn.toString()));
+        Optional<String> fromDisk = artifacts.findDerived(cacheKey);
+        if (fromDisk.isPresent()) {
+            return ManifestListSerializer.deserialize(fromDisk.get());
+        }
+        List<List<Map<String, Object>>> objects = new ArrayList<>();
+        for (ReleaseFile file : files) {
+            try {
+                objects.add(YamlDocuments.parse(artifacts.preview(file)));
+            } catch (IllegalArgumentException e) {
+                throw unreadable(file, e);
+            }
+        }
+        return transformAndCache(cacheKey, transformer, objects);
+    }
+
     private List<KubernetesManifest> buildAndCache(String cacheKey, Transformer transformer)
             throws ProblemException, InterruptedException {
         List<List<Map<String, Object>>> objects = new ArrayList<>();
         for (ReleaseFile file : files) {
             objects.add(read(artifacts, file));
         }
+        return transformAndCache(cacheKey, transformer, objects);
+    }
+
+    private List<KubernetesManifest> transformAndCache(
+            String cacheKey, Transformer transformer, List<List<Map<String, Object>>> objects) {
         List<KubernetesManifest> manifests = List.copyOf(transformer.transform(objects));
         artifacts.storeDerived(cacheKey, () -> ManifestListSerializer.serialize(manifests));
         return manifests;
@@ -93,13 +167,16 @@ public final class UpstreamManifests {
             return YamlDocuments.parse(
                     Files.readString(cachedOrFetch(artifacts, download).file()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new ProblemException(
-                    Problem.blocking(
-                                    ProblemCode.MANIFEST_UNREADABLE,
-                                    Map.of("file", download.name(), "url", download.url()))
-                            .withDetail(String.valueOf(e.getMessage())),
-                    e);
+            throw unreadable(download, e);
         }
+    }
+
+    private static ProblemException unreadable(ReleaseFile download, Exception cause) {
+        return new ProblemException(
+                Problem.blocking(
+                                ProblemCode.MANIFEST_UNREADABLE, Map.of("file", download.name(), "url", download.url()))
+                        .withDetail(String.valueOf(cause.getMessage())),
+                cause);
     }
 
     private static ArtifactRepository.CachedFile cachedOrFetch(ArtifactRepository artifacts, ReleaseFile download)

@@ -44,8 +44,8 @@ final class CreateAddressPoolsStep implements Step, GitManifestSource, ScriptExp
     }
 
     @Override
-    public List<PlannedChange> plannedChanges() {
-        return delegate.plannedChanges();
+    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        return delegate.predictChanges(context);
     }
 
     @Override

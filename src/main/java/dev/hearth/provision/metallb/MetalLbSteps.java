@@ -69,10 +69,7 @@ final class MetalLbSteps {
                 List.of(Edge.hard(PlatformStepIds.METALLB_WEBHOOK, "webhook")));
         return List.of(
                 new ApplyManifestsStep(
-                        install,
-                        context -> upstream.manifests("", files -> MetalLbManifests.install(files.getFirst())),
-                        spec,
-                        ports),
+                        install, upstream.toSource(files -> MetalLbManifests.install(files.getFirst())), spec, ports),
                 new AwaitWebhookStep(webhook, MetalLbManifests.webhookTestObject(), spec, ports),
                 new CreateAddressPoolsStep(
                         new ApplyManifestsStep(poolsInfo, context -> pools, spec, ports), spec, ports));

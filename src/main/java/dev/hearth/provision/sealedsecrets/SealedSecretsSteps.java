@@ -74,10 +74,11 @@ final class SealedSecretsSteps {
                 new InstallSealingKeyStep(key, spec, platform.recovery(), ports, storage, InstantSource.system()),
                 new ApplyManifestsStep(
                         install,
-                        context -> upstream.manifests("", files -> SealedSecretsManifests.install(files.getFirst())),
+                        upstream.toSource(files -> SealedSecretsManifests.install(files.getFirst())),
                         spec,
                         ports),
-                SecretSealing.step(unsealCheck, SealedSecretsSteps::testSecret, spec, ports));
+                SecretSealing.step(
+                        unsealCheck, testSecret("").ref(), SealedSecretsSteps::testSecretForNewestKey, spec, ports));
     }
 
     /**
@@ -85,11 +86,14 @@ final class SealedSecretsSteps {
      * that values sealed with the newest key can be decrypted. It contains that key's public fingerprint, so a renewed
      * key is verified again.
      */
-    private static SealedSecretSpec testSecret(StepContext context) {
-        String fingerprint = context.require(PlatformOutputKeys.SEALING_KEYS)
+    private static SealedSecretSpec testSecretForNewestKey(StepContext context) {
+        return testSecret(context.require(PlatformOutputKeys.SEALING_KEYS)
                 .newest()
                 .certificate()
-                .fingerprint();
+                .fingerprint());
+    }
+
+    private static SealedSecretSpec testSecret(String fingerprint) {
         return SealedSecretSpec.strict(
                 SealedSecretsManifests.NAMESPACE, "hearth-unseal-proof", Map.of("fingerprint", Secret.of(fingerprint)));
     }

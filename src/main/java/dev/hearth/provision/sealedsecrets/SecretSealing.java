@@ -4,6 +4,7 @@ package dev.hearth.provision.sealedsecrets;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
@@ -53,15 +54,18 @@ public final class SecretSealing {
     /**
      * Returns a step that seals one Secret, applies it and waits until the controller has decrypted it. The keys come
      * from an earlier step.
+     *
+     * @param object the SealedSecret that the step creates
      */
-    public static ApplyManifestsStep step(StepInfo info, SecretSource desired, ClusterSpec spec, StepPorts ports) {
+    public static ApplyManifestsStep step(
+            StepInfo info, ObjectRef object, SecretSource desired, ClusterSpec spec, StepPorts ports) {
+        ApplyManifestsStep.ManifestSource sealed = context -> {
+            KubernetesApi api = ports.openApiAtVip(spec, context);
+            return List.of(manifest(desired.get(context), context.require(PlatformOutputKeys.SEALING_KEYS), api));
+        };
         return new ApplyManifestsStep(
                 info,
-                context -> {
-                    KubernetesApi api = ports.openApiAtVip(spec, context);
-                    return List.of(
-                            manifest(desired.get(context), context.require(PlatformOutputKeys.SEALING_KEYS), api));
-                },
+                sealed.previewedAs(object),
                 (api, context) -> findUnmetCondition(desired.get(context), api),
                 spec,
                 ports);

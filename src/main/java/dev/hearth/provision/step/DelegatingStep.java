@@ -41,6 +41,11 @@ public abstract class DelegatingStep implements Step, ScriptExportable {
     }
 
     @Override
+    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        return delegate.predictChanges(context);
+    }
+
+    @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         return delegate.probe(context);
     }

@@ -9,6 +9,11 @@ import dev.hearth.engine.plan.PlannedChange;
 public final class ObjectChanges {
     private ObjectChanges() {}
 
+    /** Returns the change for a new object in the cluster. */
+    public static PlannedChange create(ObjectRef object) {
+        return new PlannedChange(PlannedChange.Verb.CREATE, object.toString(), "cluster");
+    }
+
     /** Returns the change for an update of an existing object. Updating a DaemonSet restarts its pod on every node. */
     public static PlannedChange update(ObjectRef object, String target) {
         return new PlannedChange(

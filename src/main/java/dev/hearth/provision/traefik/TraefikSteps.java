@@ -82,8 +82,7 @@ final class TraefikSteps {
         return List.of(
                 new ApplyManifestsStep(
                         crds,
-                        context -> upstream.manifests(
-                                "", files -> TraefikManifests.crdsAndRbac(files.getFirst(), files.getLast())),
+                        upstream.toSource(files -> TraefikManifests.crdsAndRbac(files.getFirst(), files.getLast())),
                         workload,
                         spec,
                         ports),

@@ -178,6 +178,11 @@ public final class SimulatedArtifactRepository implements ArtifactRepository {
         return store(download, content, size);
     }
 
+    @Override
+    public String preview(ReleaseFile download) {
+        return new String(content(download), StandardCharsets.UTF_8);
+    }
+
     private CachedFile store(ReleaseFile download, byte[] content, long size) throws ProblemException {
         Path file = file(download);
         try {

@@ -2,13 +2,11 @@
 package dev.hearth.ui.componentgraph;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.StepOwners;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
-import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.engine.state.StepStatus;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -17,37 +15,16 @@ import java.util.stream.Stream;
 
 /** Assigns every step of a plan to one of its components, so that no failure is left without a card. */
 public final class ComponentSteps {
-    /** The group of the steps that write the recovery kit. */
-    private static final String RECOVERY_GROUP = "recovery";
-
     private final PreparedPlan prepared;
     private final List<ComponentId> installOrder;
     /** Indexed by ordinal. */
-    private final List<ComponentId> owners = new ArrayList<>();
+    private final List<ComponentId> owners;
 
     public ComponentSteps(PreparedPlan prepared) {
         this.prepared = prepared;
         this.installOrder =
                 prepared.components().stream().map(ComponentInfo::id).toList();
-        for (int ordinal = 0; ordinal < prepared.plan().size(); ordinal++) {
-            owners.add(findOwner(prepared.plan().info(ordinal)));
-        }
-    }
-
-    /**
-     * A recovery kit step belongs to the component whose keys it saves. Other shared steps, such as downloads and
-     * joins, belong to k3s.
-     */
-    private ComponentId findOwner(StepInfo step) {
-        if (step.component().equals(RECOVERY_GROUP)) {
-            return step.edges().stream()
-                    .flatMap(edge -> prepared.plan().ordinal(edge.dependency()).stream())
-                    .map(owners::get)
-                    .max(Comparator.comparingInt(installOrder::indexOf))
-                    .orElse(ComponentId.K3S);
-        }
-        ComponentId named = new ComponentId(step.component());
-        return installOrder.contains(named) ? named : ComponentId.K3S;
+        this.owners = StepOwners.of(prepared);
     }
 
     public PreparedPlan prepared() {

@@ -64,7 +64,7 @@ public record DryRunResult(
                 yield new DryRunResult(probedCount + 1, Map.copyOf(all), changesByStep, changes, this.failed);
             }
             case RunEvent.StepWouldAct wouldApply -> withChanges(prepared, wouldApply, wouldApply.changes());
-            case RunEvent.StepUnknown unknown -> withChanges(prepared, unknown, unknown.changes());
+            case RunEvent.StepUnknown unknown -> withChanges(prepared, unknown, unknown.allChanges());
             case RunEvent.StepFailed failed -> {
                 Map<StepId, Problem> all = new LinkedHashMap<>(this.failed);
                 all.put(failed.step(), attachToField(failed, prepared));

@@ -21,6 +21,7 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.port.ArtifactRepository.CachedFile;
 import dev.hearth.port.ArtifactRepository.ChecksumSource;
 import dev.hearth.support.VerificationCache;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -70,6 +71,19 @@ class ArtifactCacheIT {
         assertEquals(
                 Optional.of(fetched), cache(folder, FirstSeenChecksums.none()).findCached(k3s));
         assertEquals(List.of("/k3s"), server.requests);
+    }
+
+    @Test
+    void previewsFileWithoutCachingIt() throws Exception {
+        byte[] manifest = "kind: Namespace\n".getBytes(StandardCharsets.UTF_8);
+        server.serveFile("/install.yaml", manifest, "\"manifest\"");
+        ReleaseFile download = pinned(server.url("/install.yaml"), manifest);
+        ArtifactCache cache = cache(folder, FirstSeenChecksums.none());
+
+        assertEquals("kind: Namespace\n", cache.preview(download));
+
+        assertEquals(Optional.empty(), cache.findCached(download));
+        assertContent(manifest, fetch(cache, download));
     }
 
     @Test
