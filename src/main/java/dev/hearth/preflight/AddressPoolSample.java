@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Ipv4;
 import java.util.List;
-import java.util.stream.LongStream;
 
 /**
  * Selects the addresses of the MetalLB address pool to probe for IP conflicts. A node probes them all at once, so there
@@ -15,9 +14,7 @@ final class AddressPoolSample {
 
     private AddressPoolSample() {}
 
-    static List<Ipv4> of(AddressRange pool) {
-        return LongStream.range(0, Math.min(MAX_ADDRESSES, pool.size()))
-                .mapToObj(pool.first()::plus)
-                .toList();
+    static List<Ipv4> of(AddressRanges pool) {
+        return pool.addresses().limit(MAX_ADDRESSES).toList();
     }
 }

@@ -3,7 +3,7 @@ package dev.hearth.preflight;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.network.AddressPlan;
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.DurationFormat;
 import dev.hearth.domain.problem.ProblemCode;
@@ -263,7 +263,7 @@ final class CrossNodeChecks {
      * use the pool.
      */
     private CheckResult checkPoolFree() {
-        AddressRange pool = nodes.getFirst().spec().addresses().pool();
+        AddressRanges pool = nodes.getFirst().spec().addresses().pool();
         boolean clusterExists = nodes.stream().anyMatch(SurveyedNode::isClusterMember);
         if (clusterExists && nodes.getFirst().spec().platform() == null) {
             return CheckResult.ok(pool.toString());

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.NodeFacts;
 import java.util.List;
@@ -53,7 +53,7 @@ final class HostNameChecks {
      * router's range is larger than the plan says.
      */
     private static CheckResult checkDhcpLease(SurveyedNode node) {
-        AddressRange range = node.spec().addresses().lan().dhcp();
+        AddressRanges range = node.spec().addresses().lan().dhcp();
         String outside = node.facts().addresses().stream()
                 .filter(NodeFacts.InterfaceAddress::dynamic)
                 .map(NodeFacts.InterfaceAddress::address)

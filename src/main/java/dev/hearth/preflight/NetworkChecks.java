@@ -2,7 +2,7 @@
 package dev.hearth.preflight;
 
 import dev.hearth.domain.network.AddressPlan;
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
@@ -71,7 +71,7 @@ final class NetworkChecks {
      * to another device.
      */
     private static CheckResult checkStaticIp(SurveyedNode node) {
-        AddressRange range = node.spec().addresses().lan().dhcp();
+        AddressRanges range = node.spec().addresses().lan().dhcp();
         Optional<NodeFacts.InterfaceAddress> found = node.facts().addresses().stream()
                 .filter(assigned -> assigned.address().equals(node.node().address()))
                 .findFirst();

@@ -63,12 +63,12 @@ final class PlanFileReader {
                 section.text("subnet"),
                 section.text("gateway"),
                 section.joinedText("dns"),
-                section.text("dhcp"),
+                section.joinedText("dhcp"),
                 section.text("vip"),
-                section.text("pool"),
+                section.joinedText("pool"),
                 section.text("traefik"),
                 section.text("api-name"),
-                section.text("reserved"));
+                section.joinedText("reserved"));
     }
 
     private static Ssh readSsh(PlanFileSection section) {

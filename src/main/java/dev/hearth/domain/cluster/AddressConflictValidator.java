@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressConflict;
@@ -32,7 +33,7 @@ final class AddressConflictValidator {
     private final List<ParsedNode> nodes;
 
     AddressConflictValidator(ClusterDraft draft, ParsedNetwork network, List<ParsedNode> nodes) {
-        this.traefikIpExplicit = !draft.network().traefik().isBlank();
+        this.traefikIpExplicit = !PastedText.clean(draft.network().traefik()).isEmpty();
         this.network = network;
         this.nodes = nodes;
         this.apiUsesNodeIp = network.vip().isPresent()
@@ -67,7 +68,7 @@ final class AddressConflictValidator {
             network.vip()
                     .filter(vip -> !apiUsesNodeIp)
                     .ifPresent(vip -> list.add(AddressClaim.of(AddressOwner.VIP, vip)));
-            network.pool().ifPresent(pool -> list.add(new AddressClaim(AddressOwner.POOL, pool)));
+            network.pool().ifPresent(pool -> list.addAll(AddressClaim.allOf(AddressOwner.POOL, pool)));
             network.traefik().ifPresent(traefik -> list.add(AddressClaim.of(AddressOwner.TRAEFIK, traefik)));
             return new AddressClaims(lan.subnet(), list);
         });

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster configuration as the user entered it. Every value is kept verbatim, valid or not, so that invalid input
- * is never lost. An empty string means that the value is not set. A draft contains no secrets.
+ * The cluster configuration as the user entered it. Every value is kept, valid or not, so that invalid input is never
+ * lost. Only the names and keywords that other code compares are normalized here; validation normalizes the rest. An
+ * empty string means that the value is not set. A draft contains no secrets.
  *
  * @param decisions the user's decisions about preflight findings
  */
@@ -23,6 +27,7 @@ public record ClusterDraft(
         PreflightDecisions decisions) {
 
     public ClusterDraft {
+        name = PastedText.toPlain(name);
         nodes = List.copyOf(nodes);
     }
 
@@ -85,7 +90,7 @@ public record ClusterDraft(
      * Network settings as entered.
      *
      * @param dns DNS servers, separated by commas or spaces
-     * @param dhcp the DHCP range, see {@link dev.hearth.domain.network.AddressRange#parse}
+     * @param dhcp the DHCP ranges, see {@link dev.hearth.domain.network.AddressRanges#parse}
      * @param apiName host name for the VIP
      * @param reserved a range that is reserved for other machines
      */
@@ -134,7 +139,7 @@ public record ClusterDraft(
     /**
      * A node as entered.
      *
-     * @param host host name or IP address for SSH
+     * @param host host name or IP address for SSH, see {@link SshDestination}
      * @param address the node's LAN IP when {@code host} is a name; empty if {@code host} is the IP
      * @param role {@code server} or {@code agent}; empty means server
      * @param networkInterface empty to detect it on the node
@@ -144,6 +149,27 @@ public record ClusterDraft(
      */
     public record Node(
             String name, String host, String address, String role, String networkInterface, Ssh ssh, String adopted) {
+        private static final Map<String, String> ROLE_SYNONYMS = Map.of(
+                "server",
+                "server",
+                "controlplane",
+                "server",
+                "controller",
+                "server",
+                "master",
+                "server",
+                "agent",
+                "agent",
+                "worker",
+                "agent");
+
+        public Node {
+            name = PastedText.toPlain(name);
+            role = ROLE_SYNONYMS.getOrDefault(
+                    PastedText.clean(role).toLowerCase(Locale.ROOT).replaceAll("[-_ ]", ""), role);
+            adopted = PastedText.toPlain(adopted);
+        }
+
         /** Creates a node that Hearth manages. */
         public Node(String name, String host, String address, String role, String networkInterface, Ssh ssh) {
             this(name, host, address, role, networkInterface, ssh, "");
@@ -168,6 +194,7 @@ public record ClusterDraft(
             List<Service> services,
             String highAvailability) {
         public Platform {
+            scope = PastedText.toPlain(scope);
             services = List.copyOf(services);
         }
 
@@ -177,7 +204,7 @@ public record ClusterDraft(
 
         /** Returns whether the platform components are to be installed. */
         public boolean isEnabled() {
-            return !scope.strip().equals("control-plane");
+            return !scope.strip().equalsIgnoreCase("control-plane");
         }
 
         public Platform withScope(String changed) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * the pool for Traefik.
  */
 public final class ClusterDraftValidator {
+    /** The maximum number of nodes in a plan. */
+    public static final int MAX_NODES = 100;
+
     /** Matches plain HTTP URLs, whose content can be tampered with in transit. Loopback addresses are exempt. */
     private static final Pattern INSECURE_URL = Pattern.compile("(?i)http://(?!(localhost|127\\.[0-9.]+)([:/]|$)).*");
 
@@ -38,6 +41,14 @@ public final class ClusterDraftValidator {
     /** Validates a draft that may name any of the given token-only DNS providers. */
     public static ValidationResult validate(ClusterDraft draft, List<DnsProvider.TokenProvider> tokenProviders) {
         DraftProblemCollector problems = new DraftProblemCollector();
+        if (draft.nodes().size() > MAX_NODES) {
+            problems.add(
+                    FieldPath.of("nodes"),
+                    Problem.blocking(
+                            ProblemCode.TOO_MANY_NODES,
+                            Map.of("found", "" + draft.nodes().size(), "required", "" + MAX_NODES)));
+            return new ValidationResult(null, problems.all());
+        }
         Optional<String> name =
                 problems.parseRequired(FieldPath.of("name"), draft.name(), "label", FieldValidators::label);
         ParsedNetwork network = ParsedNetwork.parse(draft.network(), problems);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -46,10 +47,12 @@ final class DraftProblemCollector {
 
     /** Parses a value that may be empty. */
     <T> Optional<T> parseOptional(FieldPath field, String text, String formatKey, Function<String, Optional<T>> parse) {
-        if (text.isBlank()) {
+        String value = PastedText.trim(text);
+        if (value.isEmpty()) {
             return Optional.empty();
         }
-        Optional<T> parsed = parse.apply(text.strip());
+        // A path may contain typographic characters, so they are replaced only if the value is invalid with them.
+        Optional<T> parsed = parse.apply(value).or(() -> parse.apply(PastedText.clean(value)));
         if (parsed.isEmpty()) {
             addInvalid(field, text, formatKey);
         }
@@ -58,7 +61,7 @@ final class DraftProblemCollector {
 
     /** Parses a value that must not be empty. */
     <T> Optional<T> parseRequired(FieldPath field, String text, String formatKey, Function<String, Optional<T>> parse) {
-        if (text.isBlank()) {
+        if (PastedText.trim(text).isEmpty()) {
             addEmpty(field);
         }
         return parseOptional(field, text, formatKey, parse);
@@ -66,7 +69,7 @@ final class DraftProblemCollector {
 
     /** Parses a yes-or-no value that defaults to no. */
     Optional<Boolean> parseBoolean(FieldPath field, String text) {
-        return text.isBlank()
+        return PastedText.trim(text).isEmpty()
                 ? Optional.of(false)
                 : parseOptional(
                                 field,

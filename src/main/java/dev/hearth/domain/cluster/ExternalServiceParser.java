@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.problem.FieldPath;
@@ -46,7 +47,7 @@ record ExternalServiceParser(ParsedNetwork network, DraftProblemCollector proble
                         Problem.blocking(ProblemCode.SERVICE_ADDRESS_OURS, Map.of("found", found.toString()))));
         Optional<Integer> port =
                 problems.parseRequired(FieldPath.of(prefix + "port"), input.port(), "port", FieldValidators::port);
-        Optional<String> scheme = input.scheme().isBlank()
+        Optional<String> scheme = PastedText.isBlank(input.scheme())
                 ? Optional.of("http")
                 : problems.parseOptional(
                         FieldPath.of(prefix + "scheme"),

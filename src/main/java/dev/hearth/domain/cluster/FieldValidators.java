@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PathSyntax;
 import dev.hearth.domain.network.Ipv4;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,8 +35,6 @@ final class FieldValidators {
             Pattern.compile("Z[A-Z0-9]{1,31}").asMatchPredicate();
     private static final Predicate<String> IS_TSIG_NAME =
             Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?").asMatchPredicate();
-    private static final Predicate<String> HAS_CONTROL =
-            Pattern.compile("\\p{Cntrl}").asPredicate();
     private static final Pattern HTTP = Pattern.compile("https?://([^/:@]+)(:([0-9]+))?" + PATH);
 
     private FieldValidators() {}
@@ -88,7 +87,7 @@ final class FieldValidators {
 
     /** Validates a local path. */
     static Optional<String> path(String text) {
-        return Optional.of(text).filter(HAS_CONTROL.negate());
+        return PathSyntax.local().parse(text);
     }
 
     /**

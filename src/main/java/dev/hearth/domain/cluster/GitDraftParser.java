@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.FieldPath;
 import java.util.Optional;
@@ -16,7 +17,7 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
     private static final Pattern BRANCH = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*(/[A-Za-z0-9_][A-Za-z0-9_.-]*)*");
 
     Optional<GitTarget> parse() {
-        Optional<String> kind = input.kind().isBlank()
+        Optional<String> kind = PastedText.isBlank(input.kind())
                 ? Optional.of(inferKind())
                 : problems.parseOptional(
                         field("kind"),
@@ -34,7 +35,7 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
     }
 
     private String inferKind() {
-        String location = input.location().strip();
+        String location = PastedText.trim(input.location());
         if (location.isEmpty()) {
             return "none";
         }
@@ -56,7 +57,7 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
     }
 
     private Optional<GitTarget> parseHttps() {
-        Optional<String> user = input.user().isBlank()
+        Optional<String> user = PastedText.isBlank(input.user())
                 ? Optional.of("git")
                 : problems.parseOptional(field("user"), input.user(), "user", FieldValidators::user);
         Optional<String> url = problems.parseRequired(
@@ -71,7 +72,7 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
 
     /** Parses the branch name. It accepts a subset of git-check-ref-format that is sufficient for Hearth's branches. */
     private Optional<String> parseBranch() {
-        return input.branch().isBlank()
+        return PastedText.isBlank(input.branch())
                 ? Optional.of("main")
                 : problems.parseOptional(
                         field("branch"),

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.input.PastedText;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.FieldPath;
@@ -17,18 +18,18 @@ import java.util.stream.Stream;
  * The valid parts of a draft's network settings.
  *
  * @param subnet the subnet with any host bits cleared
- * @param traefik the ingress IP; defaults to the first IP of the pool
+ * @param traefik the ingress IP; defaults to the lowest IP of the pool
  */
 record ParsedNetwork(
         Optional<Cidr> subnet,
         Optional<Ipv4> gateway,
         List<Ipv4> dns,
-        Optional<AddressRange> dhcp,
+        Optional<AddressRanges> dhcp,
         Optional<Ipv4> vip,
-        Optional<AddressRange> pool,
+        Optional<AddressRanges> pool,
         Optional<Ipv4> traefik,
         Optional<String> apiName,
-        Optional<AddressRange> reserved) {
+        Optional<AddressRanges> reserved) {
 
     /**
      * The private ranges of RFC 1918, and the shared range of RFC 6598, which is not reachable from the internet
@@ -46,16 +47,18 @@ record ParsedNetwork(
         Optional<Cidr> subnet = parseSubnet(input.subnet(), problems);
         Optional<Ipv4> gateway = problems.parseOptional(field("gateway"), input.gateway(), "ipv4", Ipv4::parse);
         List<Ipv4> dns = parseDns(input.dns(), problems);
-        Optional<AddressRange> dhcp = problems.parseOptional(field("dhcp"), input.dhcp(), "range", AddressRange::parse);
+        Optional<AddressRanges> dhcp =
+                problems.parseOptional(field("dhcp"), input.dhcp(), "range", AddressRanges::parse);
         Optional<Ipv4> vip = problems.parseRequired(field("vip"), input.vip(), "ipv4", Ipv4::parse);
-        Optional<AddressRange> pool = problems.parseRequired(field("pool"), input.pool(), "range", AddressRange::parse);
-        Optional<Ipv4> traefik = input.traefik().isBlank()
-                ? pool.map(AddressRange::first)
+        Optional<AddressRanges> pool =
+                problems.parseRequired(field("pool"), input.pool(), "range", AddressRanges::parse);
+        Optional<Ipv4> traefik = PastedText.clean(input.traefik()).isEmpty()
+                ? pool.map(AddressRanges::first)
                 : problems.parseOptional(field("traefik"), input.traefik(), "ipv4", Ipv4::parse);
         Optional<String> apiName =
                 problems.parseOptional(field("api-name"), input.apiName(), "host-name", FieldValidators::hostName);
-        Optional<AddressRange> reserved =
-                problems.parseOptional(field("reserved"), input.reserved(), "range", AddressRange::parse);
+        Optional<AddressRanges> reserved =
+                problems.parseOptional(field("reserved"), input.reserved(), "range", AddressRanges::parse);
         return new ParsedNetwork(subnet, gateway, dns, dhcp, vip, pool, traefik, apiName, reserved);
     }
 
@@ -91,7 +94,7 @@ record ParsedNetwork(
 
     private static List<Ipv4> parseDns(String input, DraftProblemCollector problems) {
         List<Ipv4> servers = new ArrayList<>();
-        for (String text : input.split("[,;\\s]+", -1)) {
+        for (String text : PastedText.clean(input).split("[,;\\s]+", -1)) {
             problems.parseOptional(field("dns"), text, "dns", Ipv4::parse).ifPresent(servers::add);
         }
         return servers;

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.FieldPath;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,9 +28,9 @@ record ParsedNode(
         Optional<SshAccess> access,
         Optional<NodeSpec> spec) {
 
-    static java.util.List<ParsedNode> parseAll(ClusterDraft draft, DraftProblemCollector problems) {
+    static List<ParsedNode> parseAll(ClusterDraft draft, DraftProblemCollector problems) {
         Set<String> labels = new HashSet<>();
-        java.util.List<ParsedNode> nodes = new java.util.ArrayList<>();
+        List<ParsedNode> nodes = new ArrayList<>();
         for (int index = 0; index < draft.nodes().size(); index++) {
             nodes.add(parse(index, draft.nodes().get(index), draft.ssh(), labels, problems));
         }
@@ -45,11 +48,17 @@ record ParsedNode(
         Optional<String> name = adopted.orElse(false)
                 ? problems.parseRequired(nameField, input.name(), "subdomain", FieldValidators::subdomain)
                 : problems.parseRequired(nameField, input.name(), "label", FieldValidators::label);
-        Optional<String> host =
-                problems.parseRequired(FieldPath.node(index, "host"), input.host(), "host", FieldValidators::host);
-        FieldPath addressField = FieldPath.node(index, input.address().isBlank() ? "host" : "address");
+        Optional<String> host = problems.parseRequired(
+                FieldPath.node(index, "host"),
+                input.host(),
+                "host",
+                text -> SshDestination.split(text).validHost());
+        SshDestination destination = SshDestination.split(input.host());
+        checkAgreement(index, "user", destination.user(), input.ssh().user(), problems);
+        checkAgreement(index, "port", destination.port(), input.ssh().port(), problems);
+        FieldPath addressField = FieldPath.node(index, PastedText.isBlank(input.address()) ? "host" : "address");
         Optional<Ipv4> address = parseAddress(index, input, host, problems);
-        Optional<NodeRole> role = input.role().isBlank()
+        Optional<NodeRole> role = PastedText.isBlank(input.role())
                 ? Optional.of(NodeRole.SERVER)
                 : problems.parseOptional(FieldPath.node(index, "role"), input.role(), "role", ParsedNode::parseRole);
         Optional<String> device = problems.parseOptional(
@@ -58,7 +67,8 @@ record ParsedNode(
                 "interface",
                 FieldValidators::interfaceName);
         SshSettingsParser.validate("nodes[" + index + "].ssh.", input.ssh(), problems);
-        ClusterDraft.Ssh merged = SshSettingsParser.merge(shared, input.ssh());
+        ClusterDraft.Ssh merged =
+                SshSettingsParser.merge(SshSettingsParser.merge(shared, input.ssh()), destination.toOverrides());
         if (merged.user().isEmpty()) {
             problems.addEmpty(FieldPath.of("ssh.user"));
         }
@@ -71,6 +81,14 @@ record ParsedNode(
                 index, AddressOwner.node(uniqueLabel(index, input, labels)), addressField, address, role, access, spec);
     }
 
+    /** Reports a user or port that the host and the node's own SSH settings give differently. */
+    private static void checkAgreement(
+            int index, String key, String inHost, String inSettings, DraftProblemCollector problems) {
+        if (!inHost.isEmpty() && !PastedText.isBlank(inSettings) && !inHost.equals(PastedText.clean(inSettings))) {
+            problems.addInvalid(FieldPath.node(index, "ssh." + key), inSettings, "same-as-host");
+        }
+    }
+
     /**
      * Returns the explicit address, or the host if that is an IP address. A host name alone does not identify the
      * node's LAN IP.
@@ -79,7 +97,7 @@ record ParsedNode(
             int index, ClusterDraft.Node input, Optional<String> host, DraftProblemCollector problems) {
         Optional<Ipv4> explicit =
                 problems.parseOptional(FieldPath.node(index, "address"), input.address(), "ipv4", Ipv4::parse);
-        if (!input.address().isBlank()) {
+        if (!PastedText.isBlank(input.address())) {
             return explicit;
         }
         Optional<Ipv4> hostIp = host.flatMap(Ipv4::parse);
@@ -96,9 +114,9 @@ record ParsedNode(
 
     private static String uniqueLabel(int index, ClusterDraft.Node input, Set<String> labels) {
         String position = "#" + (index + 1);
-        String label = !input.name().isBlank()
+        String label = !PastedText.isBlank(input.name())
                 ? input.name().strip()
-                : !input.host().isBlank() ? input.host().strip() : position;
+                : !PastedText.isBlank(input.host()) ? input.host().strip() : position;
         label = DraftProblemCollector.abbreviate(label);
         while (!labels.add(label)) {
             label += " " + position;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
@@ -49,8 +50,8 @@ final class PlatformDraftParser {
                 scope,
                 "scope",
                 text -> SshSettingsParser.oneOf(text, "platform", "control-plane"));
-        boolean platform =
-                scope.isBlank() || parsedScope.filter("platform"::equals).isPresent();
+        boolean platform = PastedText.isBlank(scope)
+                || parsedScope.filter("platform"::equals).isPresent();
         return platform
                 ? new PlatformDraftParser(draft, tokenProviders, problems).parsePlatform(network)
                 : Optional.empty();
@@ -71,7 +72,7 @@ final class PlatformDraftParser {
     private Optional<String> parseDomain(boolean privateCa) {
         FieldPath field = FieldPath.of("certificates.domain");
         String text = input.certificates().domain();
-        return privateCa && text.isBlank()
+        return privateCa && PastedText.isBlank(text)
                 ? Optional.of(PlatformSpec.HOME_DOMAIN)
                 : problems.parseRequired(field, text, "domain", FieldValidators::domain);
     }
@@ -82,7 +83,7 @@ final class PlatformDraftParser {
                         Stream.of("private-ca", DnsProvider.Route53.ID, DnsProvider.Rfc2136.ID),
                         tokenProviders.stream().map(DnsProvider::id))
                 .toArray(String[]::new);
-        Optional<String> kind = certificates.provider().isBlank()
+        Optional<String> kind = PastedText.isBlank(certificates.provider())
                 ? Optional.of("private-ca")
                 : problems.parseOptional(
                         FieldPath.of("certificates.provider"),
@@ -124,7 +125,7 @@ final class PlatformDraftParser {
                 FieldValidators::accessKeyId);
         Optional<String> zone = problems.parseOptional(
                 FieldPath.of("certificates.route53.zone"), route53.zone(), "zone-id", FieldValidators::zoneId);
-        Optional<String> parsedRegion = route53.region().isBlank()
+        Optional<String> parsedRegion = PastedText.isBlank(route53.region())
                 ? Optional.of("us-east-1")
                 : problems.parseOptional(region, route53.region(), "region", FieldValidators::label);
         return key.flatMap(
@@ -139,7 +140,7 @@ final class PlatformDraftParser {
                 rfc2136.keyName(),
                 "tsig-name",
                 FieldValidators::tsigName);
-        Optional<TsigAlgorithm> algorithm = rfc2136.algorithm().isBlank()
+        Optional<TsigAlgorithm> algorithm = PastedText.isBlank(rfc2136.algorithm())
                 ? Optional.of(TsigAlgorithm.HMAC_SHA512)
                 : problems.parseOptional(
                         FieldPath.of("certificates.rfc2136.algorithm"),
@@ -172,7 +173,7 @@ final class PlatformDraftParser {
     }
 
     private Optional<String> parseDirectoryUrl(String field, String text, String defaultValue) {
-        return text.isBlank()
+        return PastedText.isBlank(text)
                 ? Optional.of(defaultValue)
                 : problems.parseOptional(FieldPath.of(field), text, "http-url", FieldValidators::httpUrl);
     }
@@ -182,7 +183,10 @@ final class PlatformDraftParser {
         FieldPath field = FieldPath.of("recovery.file");
         String defaultValue = "~/hearth-" + draft.name().strip() + ".kit.age";
         Optional<String> file = problems.parseOptional(
-                field, recovery.file().isBlank() ? defaultValue : recovery.file(), "path", FieldValidators::path);
+                field,
+                PastedText.isBlank(recovery.file()) ? defaultValue : recovery.file(),
+                "path",
+                FieldValidators::path);
         Optional<String> restore = problems.parseOptional(
                 FieldPath.of("recovery.restore"), recovery.restore(), "path", FieldValidators::path);
         String backupLocation = recovery.backupLocation().strip();

@@ -2,6 +2,7 @@
 package dev.hearth.domain.cluster;
 
 import dev.hearth.domain.cluster.SshAccess.Login;
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.secret.SecretRef;
 import java.util.Locale;
@@ -35,7 +36,7 @@ final class SshSettingsParser {
                 overrideIfSet(shared.user(), overrides.user()),
                 overrideIfSet(shared.port(), overrides.port()),
                 overrideIfSet(shared.login(), overrides.login()),
-                overrideIfSet(shared.key(), overrides.key()),
+                PastedText.trim(PastedText.isBlank(overrides.key()) ? shared.key() : overrides.key()),
                 overrideIfSet(shared.sudo(), overrides.sudo()),
                 overrideIfSet(shared.jump(), overrides.jump()));
     }
@@ -93,6 +94,6 @@ final class SshSettingsParser {
     }
 
     private static String overrideIfSet(String shared, String override) {
-        return override.isBlank() ? shared.strip() : override.strip();
+        return PastedText.clean(PastedText.isBlank(override) ? shared : override);
     }
 }

@@ -2,11 +2,10 @@
 package dev.hearth.domain.network;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,16 +15,22 @@ import java.util.stream.Stream;
  *     networks, which are derived from {@code subnet}
  */
 public record AddressClaims(Cidr subnet, List<AddressClaim> list) {
+    private static final Set<AddressOwner> RANGE_OWNERS =
+            Set.of(AddressOwner.POOL, AddressOwner.DHCP, AddressOwner.RESERVED);
+
     /**
-     * Sorts the claims by owner.
+     * Sorts the claims by owner. The pool, DHCP and the reserved IPs have one claim for each of their ranges.
      *
-     * @throws IllegalArgumentException if an owner has more than one claim
+     * @throws IllegalArgumentException if an owner's claims overlap, or any other owner has more than one claim
      */
     public AddressClaims {
-        list = List.copyOf(list.stream()
-                .collect(Collectors.toMap(
-                        AddressClaim::owner, Function.identity(), AddressClaims::rejectDuplicate, TreeMap::new))
-                .values());
+        list = list.stream()
+                .sorted(Comparator.comparing(AddressClaim::owner)
+                        .thenComparing(claim -> claim.addresses().first()))
+                .toList();
+        for (int i = 1; i < list.size(); i++) {
+            rejectDuplicate(list.get(i - 1), list.get(i));
+        }
     }
 
     public static AddressClaims of(Lan lan) {
@@ -37,10 +42,10 @@ public record AddressClaims(Cidr subnet, List<AddressClaim> list) {
                 .distinct()
                 .forEach(server -> list.add(AddressClaim.of(AddressOwner.dns(server), server)));
         if (lan.dhcp() != null) {
-            list.add(new AddressClaim(AddressOwner.DHCP, lan.dhcp()));
+            list.addAll(AddressClaim.allOf(AddressOwner.DHCP, lan.dhcp()));
         }
         if (lan.reserved() != null) {
-            list.add(new AddressClaim(AddressOwner.RESERVED, lan.reserved()));
+            list.addAll(AddressClaim.allOf(AddressOwner.RESERVED, lan.reserved()));
         }
         if (lan.workstation() != null) {
             list.add(AddressClaim.of(AddressOwner.DESKTOP, lan.workstation()));
@@ -52,7 +57,7 @@ public record AddressClaims(Cidr subnet, List<AddressClaim> list) {
     public static AddressClaims of(AddressPlan plan) {
         return of(plan.lan())
                 .withClaim(AddressOwner.VIP, AddressRange.single(plan.vip()))
-                .withClaim(AddressOwner.POOL, plan.pool())
+                .withClaims(AddressOwner.POOL, plan.pool())
                 .withClaim(AddressOwner.TRAEFIK, AddressRange.single(plan.traefik()));
     }
 
@@ -64,20 +69,44 @@ public record AddressClaims(Cidr subnet, List<AddressClaim> list) {
                         .toList());
     }
 
-    public Optional<AddressRange> of(AddressOwner owner) {
-        return list.stream()
-                .filter(claim -> claim.owner().equals(owner))
-                .map(AddressClaim::addresses)
-                .findFirst();
+    /** Returns a copy with an additional claim for each range. */
+    public AddressClaims withClaims(AddressOwner owner, AddressRanges ranges) {
+        return new AddressClaims(
+                subnet,
+                Stream.concat(list.stream(), AddressClaim.allOf(owner, ranges).stream())
+                        .toList());
     }
 
-    /** Returns all conflicts, sorted, with each pair of owners once. */
+    /**
+     * Returns the owner's only range. Returns empty if it has several, so that a caller that edits the range cannot
+     * drop the others.
+     */
+    public Optional<AddressRange> of(AddressOwner owner) {
+        return rangesOf(owner)
+                .map(AddressRanges::list)
+                .filter(ranges -> ranges.size() == 1)
+                .map(List::getFirst);
+    }
+
+    /** Returns all addresses of the owner. */
+    public Optional<AddressRanges> rangesOf(AddressOwner owner) {
+        List<AddressRange> ranges = list.stream()
+                .filter(claim -> claim.owner().equals(owner))
+                .map(AddressClaim::addresses)
+                .toList();
+        return ranges.isEmpty() ? Optional.empty() : Optional.of(new AddressRanges(ranges));
+    }
+
+    /** Returns all conflicts, sorted, with each pair of ranges once. */
     public List<AddressConflict> conflicts() {
         return AddressConflictDetector.detect(this);
     }
 
-    private static AddressClaim rejectDuplicate(AddressClaim first, AddressClaim second) {
-        throw new IllegalArgumentException(
-                first.owner() + " has both " + first.addresses() + " and " + second.addresses());
+    private static void rejectDuplicate(AddressClaim first, AddressClaim second) {
+        if (first.owner().equals(second.owner())
+                && (!RANGE_OWNERS.contains(first.owner()) || first.addresses().overlaps(second.addresses()))) {
+            throw new IllegalArgumentException(
+                    first.owner() + " has both " + first.addresses() + " and " + second.addresses());
+        }
     }
 }

@@ -119,17 +119,17 @@ final class AddressConflictDetector {
     }
 
     private void checkTraefik(AddressClaims claims) {
-        Optional<AddressRange> pool = claims.of(AddressOwner.POOL);
+        Optional<AddressRanges> pool = claims.rangesOf(AddressOwner.POOL);
         Optional<AddressRange> traefik = claims.of(AddressOwner.TRAEFIK);
         if (pool.isEmpty() || traefik.isEmpty()) {
             return;
         }
-        if (!pool.get().contains(traefik.get())) {
+        if (!pool.get().contains(traefik.get().first())) {
             conflicts.add(new AddressConflict(
                     AddressConflictCode.TRAEFIK_OUTSIDE_POOL, AddressOwner.TRAEFIK, AddressOwner.POOL, traefik.get()));
         } else if (pool.get().size() < AddressPlan.minPoolSize(subnet)) {
             conflicts.add(new AddressConflict(
-                    AddressConflictCode.POOL_TOO_SMALL, AddressOwner.TRAEFIK, AddressOwner.POOL, pool.get()));
+                    AddressConflictCode.POOL_TOO_SMALL, AddressOwner.TRAEFIK, AddressOwner.POOL, traefik.get()));
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
  * @param pool the IPs that MetalLB assigns to Services
  * @param traefik the ingress IP, taken from the pool
  */
-public record AddressPlan(Lan lan, Ipv4 vip, AddressRange pool, Ipv4 traefik) {
+public record AddressPlan(Lan lan, Ipv4 vip, AddressRanges pool, Ipv4 traefik) {
     /** The default pod network of k3s (cluster-cidr). */
     public static final Cidr PODS = Cidr.of("10.42.0.0/16");
     /** The default Service network of k3s (service-cidr). */
@@ -24,6 +24,11 @@ public record AddressPlan(Lan lan, Ipv4 vip, AddressRange pool, Ipv4 traefik) {
 
     /** How many IPs after the last node are considered for a new node. */
     private static final int NODE_SEARCH_DISTANCE = 256;
+
+    /** Creates a plan whose pool is a single range. */
+    public AddressPlan(Lan lan, Ipv4 vip, AddressRange pool, Ipv4 traefik) {
+        this(lan, vip, AddressRanges.of(pool), traefik);
+    }
 
     /**
      * Returns the minimum pool size: one IP for Traefik and one for another Service. In a /29 or /30, where IPs are
@@ -63,7 +68,7 @@ public record AddressPlan(Lan lan, Ipv4 vip, AddressRange pool, Ipv4 traefik) {
                 traefik);
     }
 
-    /** Returns all conflicts, sorted, with each pair of owners once. */
+    /** Returns all conflicts, sorted, with each pair of ranges once. */
     public List<AddressConflict> conflicts() {
         return AddressClaims.of(this).conflicts();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
+import dev.hearth.domain.input.PastedText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +24,10 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
 
     /**
      * Parses the formats used by MetalLB and routers: {@code a.b.c.d-e.f.g.h}, the short form {@code a.b.c.d-h}, a CIDR
-     * block, or a single IP.
+     * block, or a single IP. Any dash, a tilde, "..", "to" or "bis" may stand between the two ends.
      */
     public static Optional<AddressRange> parse(String text) {
-        String stripped = text.strip();
+        String stripped = PastedText.clean(text).replaceFirst("(?i)~|…|\\.{2,3}|--| (?:to|bis) ", "-");
         if (stripped.indexOf('/') >= 0) {
             return Cidr.parse(stripped).map(Cidr::range);
         }
@@ -35,7 +36,7 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
             return Ipv4.parse(stripped).map(AddressRange::single);
         }
         Optional<Ipv4> first = Ipv4.parse(stripped.substring(0, dash));
-        String end = stripped.substring(dash + 1).strip();
+        String end = stripped.substring(dash + 1).strip().replaceFirst("^\\.(?=[0-9]+$)", "");
         if (first.isEmpty()) {
             return Optional.empty();
         }

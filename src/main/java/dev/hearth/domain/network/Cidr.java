@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
+import dev.hearth.domain.input.PastedText;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -14,6 +15,8 @@ import java.util.regex.Pattern;
 public record Cidr(Ipv4 network, int prefix) {
     private static final Predicate<String> PREFIX =
             Pattern.compile("[0-9]|[12][0-9]|3[0-2]").asMatchPredicate();
+
+    private static final Pattern SEPARATOR = Pattern.compile(" */ *| +(?:(?:net)?mask +)?(?=255\\.)");
 
     public Cidr {
         if (prefix < 0 || prefix > 32) {
@@ -30,24 +33,31 @@ public record Cidr(Ipv4 network, int prefix) {
     }
 
     /**
-     * Parses {@code a.b.c.d/n}. Returns empty if the text is malformed or has host bits set (see
-     * {@link #parseLenient}).
+     * Parses {@code a.b.c.d/n}, or an address and a netmask such as {@code 192.168.5.0/255.255.255.0}. Returns empty if
+     * the text is malformed or has host bits set (see {@link #parseLenient}).
      */
     public static Optional<Cidr> parse(String text) {
-        return parseLenient(text)
-                .filter(cidr ->
-                        cidr.network().equals(Ipv4.parse(addressPart(text)).orElseThrow()));
+        return parseLenient(text).filter(cidr -> Ipv4.parse(split(text)[0]).equals(Optional.of(cidr.network())));
     }
 
-    /** Parses {@code a.b.c.d/n} and clears the host bits, so 192.168.5.7/24 yields 192.168.5.0/24. */
+    /** Like {@link #parse}, but clears the host bits, so 192.168.5.7/24 yields 192.168.5.0/24. */
     public static Optional<Cidr> parseLenient(String text) {
-        String stripped = text.strip();
-        int slash = stripped.indexOf('/');
-        if (slash < 0 || !PREFIX.test(stripped.substring(slash + 1))) {
-            return Optional.empty();
-        }
-        return Ipv4.parse(addressPart(stripped))
-                .map(ip -> containing(ip, Integer.parseInt(stripped.substring(slash + 1))));
+        String[] parts = split(text);
+        return parts.length != 2
+                ? Optional.empty()
+                : Ipv4.parse(parts[0]).flatMap(ip -> parsePrefix(parts[1]).map(prefix -> containing(ip, prefix)));
+    }
+
+    private static String[] split(String text) {
+        return SEPARATOR.split(PastedText.clean(text), -1);
+    }
+
+    private static Optional<Integer> parsePrefix(String text) {
+        return PREFIX.test(text)
+                ? Optional.of(Integer.parseInt(text))
+                : Ipv4.parse(text)
+                        .filter(netmask -> netmask.bits() == mask(Long.bitCount(netmask.bits())))
+                        .map(netmask -> Long.bitCount(netmask.bits()));
     }
 
     public static Cidr of(String text) {
@@ -91,10 +101,6 @@ public record Cidr(Ipv4 network, int prefix) {
 
     private static long mask(int prefix) {
         return prefix == 0 ? 0 : Ipv4.MAX << (32 - prefix) & Ipv4.MAX;
-    }
-
-    private static String addressPart(String text) {
-        return text.strip().substring(0, text.strip().indexOf('/'));
     }
 
     @Override

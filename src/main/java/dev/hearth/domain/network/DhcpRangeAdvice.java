@@ -11,21 +11,30 @@ import java.util.Optional;
  * @param current the current range
  * @param recommended the recommended range; equal to the current one if no change is needed
  */
-public record DhcpRangeAdvice(AddressRange current, AddressRange recommended) {
+public record DhcpRangeAdvice(AddressRanges current, AddressRanges recommended) {
 
     /**
-     * Recommends the largest part of the current range that contains no cluster IPs (VIP, pool, Traefik, nodes) and no
+     * Recommends the largest part of each current range that contains no cluster IPs (VIP, pool, Traefik, nodes) and no
      * reserved IPs. Ties go to the lowest part.
      *
      * @return empty if there is no DHCP range or nothing of it remains
      */
     public static Optional<DhcpRangeAdvice> of(AddressPlan plan) {
-        AddressRange current = plan.lan().dhcp();
+        AddressRanges current = plan.lan().dhcp();
         if (current == null) {
             return Optional.empty();
         }
+        List<AddressRange> recommended = current.list().stream()
+                .flatMap(range -> findLargestFreePart(range, plan).stream())
+                .toList();
+        return recommended.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DhcpRangeAdvice(current, new AddressRanges(recommended)));
+    }
+
+    private static Optional<AddressRange> findLargestFreePart(AddressRange range, AddressPlan plan) {
         List<AddressRange> parts =
-                current.intersection(plan.lan().subnet().hosts()).stream().toList();
+                range.intersection(plan.lan().subnet().hosts()).stream().toList();
         for (AddressClaim claim : AddressClaims.of(plan).list()) {
             switch (claim.owner().kind()) {
                 case VIP, POOL, TRAEFIK, NODE, RESERVED ->
@@ -37,8 +46,7 @@ public record DhcpRangeAdvice(AddressRange current, AddressRange recommended) {
         }
         return parts.stream()
                 .max(Comparator.comparingLong(AddressRange::size)
-                        .thenComparing(AddressRange::first, Comparator.reverseOrder()))
-                .map(recommended -> new DhcpRangeAdvice(current, recommended));
+                        .thenComparing(AddressRange::first, Comparator.reverseOrder()));
     }
 
     public boolean requiresChange() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
+import dev.hearth.domain.input.PastedText;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -27,7 +28,7 @@ public record Ipv4(long bits) implements Comparable<Ipv4> {
      * them as octal (RFC 6943, section 3.1.1).
      */
     public static Optional<Ipv4> parse(String text) {
-        String[] parts = text.strip().split("\\.", -1);
+        String[] parts = PastedText.trim(text).split("\\.", -1);
         if (parts.length != 4) {
             return Optional.empty();
         }

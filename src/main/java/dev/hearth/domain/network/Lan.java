@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  * The existing addresses on the home network, which a plan must avoid.
  *
  * @param gateway the router; null if unknown
- * @param dhcp the router's DHCP range; null if there is none
+ * @param dhcp the router's DHCP ranges; null if there is none
  * @param workstation the IP of the machine that runs Hearth; null if it is on another network
  * @param nodes IP addresses by node name
- * @param reserved the range reserved for other machines; null for none
+ * @param reserved the ranges reserved for other machines; null for none
  */
 public record Lan(
         Cidr subnet,
         @Nullable Ipv4 gateway,
         List<Ipv4> dnsServers,
-        @Nullable AddressRange dhcp,
+        @Nullable AddressRanges dhcp,
         @Nullable Ipv4 workstation,
         SortedMap<String, Ipv4> nodes,
-        @Nullable AddressRange reserved) {
+        @Nullable AddressRanges reserved) {
 
     private static final Cidr FRITZBOX = Cidr.of("192.168.178.0/24");
 
@@ -38,7 +38,7 @@ public record Lan(
             Cidr subnet,
             @Nullable Ipv4 gateway,
             List<Ipv4> dnsServers,
-            @Nullable AddressRange dhcp,
+            @Nullable AddressRanges dhcp,
             @Nullable Ipv4 workstation,
             SortedMap<String, Ipv4> nodes) {
         this(subnet, gateway, dnsServers, dhcp, workstation, nodes, null);

@@ -84,7 +84,7 @@ public record NetworkScanResult(
     }
 
     /** Returns the leases outside the stated DHCP range, by node name. */
-    public SortedMap<String, DhcpLease> leasesOutside(AddressRange range) {
+    public SortedMap<String, DhcpLease> leasesOutside(AddressRanges range) {
         SortedMap<String, DhcpLease> outside = new TreeMap<>(leases);
         outside.values().removeIf(lease -> range.contains(lease.address()));
         return outside;

@@ -42,6 +42,8 @@ public enum ProblemCode {
     NO_SERVER,
     FEW_SERVERS,
     MANY_SERVERS,
+    /** Arguments: {@code found} (the number of nodes), {@code required} (the limit). */
+    TOO_MANY_NODES,
     EVEN_SERVERS,
     /** Arguments: {@code nodes} (their number; for RESTART_UNCONFIRMED, the nodes that would be rebooted). */
     HIGH_AVAILABILITY_NODES,

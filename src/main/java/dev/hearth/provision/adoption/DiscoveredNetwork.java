@@ -5,11 +5,11 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressPlanner;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
 import dev.hearth.node.NodeFacts;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +66,7 @@ record DiscoveredNetwork(
     }
 
     ClusterDraft.Network toDraft() {
-        Optional<AddressRange> pool = findLargestPool();
+        Optional<AddressRanges> pool = findLargestPool();
         Optional<Ipv4> ingress = inventory
                 .ingress()
                 .filter(address -> pool.filter(range -> range.contains(address)).isPresent());
@@ -79,27 +79,23 @@ record DiscoveredNetwork(
                 textOrEmpty(api),
                 textOrEmpty(pool.or(() -> suggested.map(AddressPlan::pool))),
                 textOrEmpty(
-                        ingress.or(() -> pool.map(AddressRange::first)).or(() -> suggested.map(AddressPlan::traefik))),
+                        ingress.or(() -> pool.map(AddressRanges::first)).or(() -> suggested.map(AddressPlan::traefik))),
                 "");
     }
 
     /** Returns the largest pool. Adjacent ranges are merged, because Hearth gives the ingress IP a pool of its own. */
-    private Optional<AddressRange> findLargestPool() {
-        List<AddressRange> merged = new ArrayList<>();
-        inventory.pools().stream()
-                .flatMap(text -> parseRange(text).stream())
+    private Optional<AddressRanges> findLargestPool() {
+        List<AddressRange> ranges = inventory.pools().stream()
+                .flatMap(text -> AddressRange.parse(text).stream())
                 .filter(range ->
                         subnet.filter(lan -> lan.range().contains(range)).isPresent())
-                .sorted(Comparator.comparing(AddressRange::first))
-                .forEach(next -> {
-                    boolean adjacent = !merged.isEmpty()
-                            && next.first().bits() <= merged.getLast().last().bits() + 1;
-                    AddressRange previous = adjacent ? merged.removeLast() : next;
-                    merged.add(new AddressRange(
-                            previous.first(),
-                            previous.last().compareTo(next.last()) > 0 ? previous.last() : next.last()));
-                });
-        return merged.stream().max(Comparator.comparingLong(AddressRange::size));
+                .toList();
+        return ranges.isEmpty()
+                ? Optional.empty()
+                : new AddressRanges(ranges)
+                        .list().stream()
+                                .max(Comparator.comparingLong(AddressRange::size))
+                                .map(AddressRanges::of);
     }
 
     /** Suggests IP addresses that avoid the gateway, all nodes and the VIP. */
@@ -108,11 +104,6 @@ record DiscoveredNetwork(
         api.ifPresent(address -> taken.put("", address));
         return subnet.flatMap(lan -> AddressPlanner.suggest(
                 new Lan(lan, gateway.orElse(null), dns, null, null, taken), AddressPlanner.DEFAULT_POOL_SIZE));
-    }
-
-    /** Parses a MetalLB address entry, which is either a range or a CIDR. */
-    private static Optional<AddressRange> parseRange(String text) {
-        return AddressRange.parse(text).or(() -> Cidr.parse(text).map(Cidr::range));
     }
 
     private static String textOrEmpty(Optional<?> value) {

@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.i18n.Texts;
@@ -52,6 +53,11 @@ record ComponentTexts(Texts texts) {
     }
 
     /** Writes a range within one /24 as {@code 192.168.5.201-220}. */
+    private static String abbreviate(AddressRanges pool) {
+        return String.join(
+                ", ", pool.list().stream().map(ComponentTexts::abbreviate).toList());
+    }
+
     private static String abbreviate(AddressRange range) {
         String first = range.first().toString();
         String last = range.last().toString();

@@ -15,6 +15,7 @@ import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
@@ -43,7 +44,7 @@ class ClusterDraftValidatorTest {
                 Cidr.of("192.168.5.0/24"),
                 Ipv4.of("192.168.5.1"),
                 List.of(Ipv4.of("192.168.5.1"), Ipv4.of("9.9.9.9")),
-                AddressRange.of("192.168.5.100-150"),
+                AddressRanges.of("192.168.5.100-150"),
                 null,
                 new TreeMap<>(Map.of(
                         "node1",
@@ -167,15 +168,15 @@ class ClusterDraftValidatorTest {
                 "nodes[1].name | node1 | NODE_NAME_TWICE",
                 "nodes[1].host | '' | FIELD_EMPTY",
                 "nodes[1].host | 192.168.5.300 | FIELD_INVALID",
-                "nodes[1].host | ann@node2 | FIELD_INVALID",
-                "nodes[1].host | node2:22 | FIELD_INVALID",
+                "nodes[1].host | @node2 | FIELD_INVALID",
+                "nodes[1].host | node2:ssh | FIELD_INVALID",
                 "nodes[1].host | -oProxyCommand=x | FIELD_INVALID",
                 "nodes[1].host | fe80::1 | FIELD_INVALID",
                 "nodes[1].host | 192.168.5.11 | NODE_HOST_TWICE",
                 "nodes[1].address | 192.168.5 | FIELD_INVALID",
                 "nodes[1].address | 192.168.5.11 | NODE_HOST_TWICE",
                 "nodes[1].address | 192.168.7.11 | ADDRESS_CONFLICT",
-                "nodes[1].role | master | FIELD_INVALID",
+                "nodes[1].role | leader | FIELD_INVALID",
                 "nodes[1].interface | eth0; reboot | FIELD_INVALID",
                 "nodes[1].interface | abcdefghijklmnop | FIELD_INVALID",
                 "nodes[1].ssh.port | x | FIELD_INVALID",

@@ -128,7 +128,7 @@ class DraftValidationPropertyTest {
                                         "network.vip",
                                         plan.vip().toString()),
                                 "network.pool",
-                                plan.pool().toString());
+                                String.valueOf(plan.pool()));
                         assertEquals(
                                 List.of(),
                                 ClusterDraftValidator.validate(withSuggestion).problems());

@@ -380,14 +380,14 @@ class AddressConflictDetectorTest {
                 LAN,
                 null,
                 List.of(),
-                AddressRange.of("192.168.5.100-150"),
+                AddressRanges.of("192.168.5.100-150"),
                 null,
                 new TreeMap<>(),
-                AddressRange.of("192.168.5.140-229"));
+                AddressRanges.of("192.168.5.140-229"));
         AddressPlan plan = AddressPlanner.suggest(lan, 10).orElseThrow();
         assertEquals(Ipv4.of("192.168.5.240"), plan.vip(), "the suggestion must avoid the reserved range");
         assertEquals(
-                AddressRange.of("192.168.5.100-139"),
+                AddressRanges.of("192.168.5.100-139"),
                 DhcpRangeAdvice.of(plan).orElseThrow().recommended(),
                 "the recommended DHCP range must avoid the reserved range");
     }
@@ -403,7 +403,7 @@ class AddressConflictDetectorTest {
                 LAN,
                 Ipv4.of("192.168.5.1"),
                 List.of(Ipv4.of("192.168.5.2")),
-                AddressRange.of("192.168.5.100-150"),
+                AddressRanges.of("192.168.5.100-150"),
                 Ipv4.of("192.168.5.50"),
                 new TreeMap<>(Map.of("node1", Ipv4.of("192.168.5.11"), "node2", Ipv4.of("192.168.5.12"))));
         AddressPlan plan = new AddressPlan(

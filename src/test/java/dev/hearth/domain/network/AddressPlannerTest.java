@@ -103,7 +103,7 @@ class AddressPlannerTest {
                 assertEquals(plan.pool().first(), plan.traefik());
                 assertEquals(lan, plan.lan());
                 assertTrue(AddressClaims.of(lan).list().stream()
-                        .noneMatch(claim -> claim.addresses().overlaps(plan.pool())
+                        .noneMatch(claim -> plan.pool().overlaps(claim.addresses())
                                 || claim.addresses().contains(plan.vip())));
             });
         });
@@ -223,7 +223,7 @@ class AddressPlannerTest {
                 Cidr.of(subnet),
                 gateway == null ? null : Ipv4.of(gateway),
                 List.of(),
-                dhcp == null ? null : AddressRange.of(dhcp),
+                dhcp == null ? null : AddressRanges.of(dhcp),
                 null,
                 new TreeMap<>(Map.of()));
     }

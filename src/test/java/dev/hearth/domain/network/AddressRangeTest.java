@@ -49,7 +49,7 @@ class AddressRangeTest {
                 "192.168.5.1/24",
                 "a-b",
                 "192.168.5.5-6.7",
-                "192.168.5.5..192.168.5.9",
+                "192.168.5.5_192.168.5.9",
                 "192.168.5.5-06"
             })
     void rejectsMalformedRanges(String text) {

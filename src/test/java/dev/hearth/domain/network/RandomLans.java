@@ -43,7 +43,7 @@ final class RandomLans {
     static Lan validLan(Random random, int minPrefix) {
         Cidr subnet = subnet(random, minPrefix);
         AddressRange hosts = subnet.hosts();
-        AddressRange dhcp = random.nextInt(3) == 0 ? null : range(random, hosts);
+        AddressRanges dhcp = random.nextInt(3) == 0 ? null : AddressRanges.of(range(random, hosts));
         Set<Ipv4> taken = new HashSet<>();
         Ipv4 gateway = random.nextInt(4) == 0
                 ? null

@@ -78,7 +78,7 @@ class ClusterDiscoveryTest {
         assertEquals("192.168.5.200", spec.addresses().vip().toString());
         assertEquals("192.168.5.1", String.valueOf(spec.addresses().lan().gateway()));
         assertEquals(null, spec.platform());
-        assertFalse(spec.addresses().pool().contains(spec.addresses().vip()));
+        assertFalse(spec.addresses().pool().contains(spec.addresses().vip()), "the pool must exclude the VIP");
         assertEquals(READ_ONLY_COMMANDS, Set.copyOf(cluster.hosts.commandNames()), "nothing was changed");
     }
 

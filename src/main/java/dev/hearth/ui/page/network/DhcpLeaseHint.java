@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.network;
 
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
@@ -46,7 +46,7 @@ enum DhcpLeaseHint {
      *
      * @param range the exact DHCP range that the router should use
      */
-    static List<DhcpLeaseHint> of(NetworkScanResult occupancy, AddressRange range, Optional<Ipv4> gateway) {
+    static List<DhcpLeaseHint> of(NetworkScanResult occupancy, AddressRanges range, Optional<Ipv4> gateway) {
         if (occupancy.leases().isEmpty()) {
             return List.of(occupancy.leaseCheckedAt().isEmpty() ? UNKNOWN : NONE);
         }

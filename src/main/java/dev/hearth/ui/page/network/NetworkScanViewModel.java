@@ -275,7 +275,9 @@ public final class NetworkScanViewModel {
         Set<String> nodeMacs = nodeMacs(allClaims);
         // Skip addresses that the plan also assigns to another owner, because that overlap is reported elsewhere. Skip
         // devices with a node's MAC address, because they belong to this cluster.
-        List<DiscoveredDevice> devices = allClaims.of(owner).map(occupancy::devicesIn).orElse(List.of()).stream()
+        List<DiscoveredDevice> devices = allClaims.rangesOf(owner).stream()
+                .flatMap(ranges -> ranges.list().stream())
+                .flatMap(range -> occupancy.devicesIn(range).stream())
                 .filter(sighting -> !nodeMacs.contains(sighting.mac())
                         && allClaims.list().stream()
                                 .noneMatch(claim -> isOtherOwner(claim.owner(), owner)

@@ -12,6 +12,7 @@ import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressPlanner;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.problem.Problem;
@@ -199,7 +200,7 @@ public final class NetworkViewModel implements PageModel {
                 .flatMap(lan -> claims.get().flatMap(value -> {
                     Optional<Ipv4> vip =
                             value.of(AddressOwner.VIP).map(AddressRange::first).or(this::serverApiAddress);
-                    Optional<AddressRange> pool = value.of(AddressOwner.POOL);
+                    Optional<AddressRanges> pool = value.rangesOf(AddressOwner.POOL);
                     Optional<AddressRange> traefik = value.of(AddressOwner.TRAEFIK);
                     return vip.isPresent() && pool.isPresent() && traefik.isPresent()
                             ? Optional.of(new AddressPlan(

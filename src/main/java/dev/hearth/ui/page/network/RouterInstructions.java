@@ -4,6 +4,7 @@ package dev.hearth.ui.page.network;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
@@ -24,21 +25,12 @@ final class RouterInstructions {
     /**
      * Returns the instructions.
      *
-     * @param dhcpRange the DHCP range that the router should use
+     * @param dhcpRanges the DHCP ranges that the router should use
      * @param occupancy provides the nodes' MAC addresses, where known
      */
-    String format(RouterType router, AddressRange dhcpRange, AddressClaims claims, NetworkScanResult occupancy) {
-        Map<String, String> numbers = Map.of(
-                "first",
-                dhcpRange.first().toString(),
-                "last",
-                dhcpRange.last().toString(),
-                "count",
-                String.valueOf(dhcpRange.size()),
-                "start",
-                String.valueOf(
-                        dhcpRange.first().bits() - claims.subnet().first().bits()));
-        List<String> lines = new ArrayList<>(List.of(texts.get("router." + router.id() + ".range", numbers)));
+    String format(RouterType router, AddressRanges dhcpRanges, AddressClaims claims, NetworkScanResult occupancy) {
+        List<String> lines = new ArrayList<>();
+        dhcpRanges.list().forEach(range -> lines.add(rangeLine(router, range, claims)));
         List<String> hosts = claims.list().stream()
                 .filter(claim -> claim.owner().kind() == AddressOwner.Kind.NODE)
                 .map(claim -> reservationLine(
@@ -54,6 +46,20 @@ final class RouterInstructions {
             lines.add(texts.get("router.openwrt.end"));
         }
         return String.join("\n", lines);
+    }
+
+    private String rangeLine(RouterType router, AddressRange dhcpRange, AddressClaims claims) {
+        Map<String, String> numbers = Map.of(
+                "first",
+                dhcpRange.first().toString(),
+                "last",
+                dhcpRange.last().toString(),
+                "count",
+                String.valueOf(dhcpRange.size()),
+                "start",
+                String.valueOf(
+                        dhcpRange.first().bits() - claims.subnet().first().bits()));
+        return texts.get("router." + router.id() + ".range", numbers);
     }
 
     private String reservationLine(RouterType router, String name, Ipv4 address, NetworkScanResult occupancy) {

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.network;
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.DhcpRangeAdvice;
 import dev.hearth.domain.network.Ipv4;
@@ -140,7 +141,7 @@ final class RouterSettingsCard extends CachingVBox {
     }
 
     /** Shows hints derived from the leases, which reveal the router's actual DHCP range. */
-    private void showLeaseHints(NetworkScanResult occupancy, AddressRange range) {
+    private void showLeaseHints(NetworkScanResult occupancy, AddressRanges range) {
         SortedMap<String, DhcpLease> outside = occupancy.leasesOutside(range);
         SortedMap<String, DhcpLease> inside = new TreeMap<>(occupancy.leases());
         inside.keySet().removeAll(outside.keySet());

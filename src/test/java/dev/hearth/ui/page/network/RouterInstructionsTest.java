@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressOwner;
-import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.Ipv4;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RouterInstructionsTest {
-    private static final AddressRange RANGE = AddressRange.of("192.168.1.100-192.168.1.189");
+    private static final AddressRanges RANGE = AddressRanges.of("192.168.1.100-192.168.1.189");
 
     private final Texts texts = Texts.forLocale(Locale.ENGLISH);
     private final AddressClaims claims = new AddressClaims(
@@ -71,7 +71,7 @@ class RouterInstructionsTest {
     void openWrtStartIsOffsetFromSubnet() {
         AddressClaims wide = new AddressClaims(Cidr.of("10.20.0.0/16"), List.of());
         String text = new RouterInstructions(texts)
-                .format(RouterType.OPENWRT, AddressRange.of("10.20.1.0-10.20.1.255"), wide, NetworkScanResult.NONE);
+                .format(RouterType.OPENWRT, AddressRanges.of("10.20.1.0-10.20.1.255"), wide, NetworkScanResult.NONE);
         assertEquals(
                 List.of(
                         "uci set dhcp.lan.start='256'",

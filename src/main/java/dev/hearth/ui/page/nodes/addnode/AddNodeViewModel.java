@@ -11,6 +11,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.SshDestination;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -183,7 +184,8 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     }
 
     private String host() {
-        return nodes.field("nodes.host").textProperty().get().strip();
+        return SshDestination.split(nodes.field("nodes.host").textProperty().get())
+                .host();
     }
 
     /** Advances to the next step, or shows the missing input. */

@@ -3,6 +3,7 @@ package dev.hearth.ui.page.nodes.clusterimport;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.cluster.SshDestination;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.clusterimport.ImportMethodView;
@@ -44,7 +45,9 @@ public final class ExistingClusterImportView implements ImportMethodView {
         address.visibleProperty()
                 .bind(model.draft()
                         .draftProperty()
-                        .map(draft -> isHostName(draft.nodes().getFirst().host().strip())));
+                        .map(draft -> isHostName(
+                                SshDestination.split(draft.nodes().getFirst().host())
+                                        .host())));
         form.getChildren()
                 .addAll(
                         Labels.wrapping(texts.get("adoption.what")),
