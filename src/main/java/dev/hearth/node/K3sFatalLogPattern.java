@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
-import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Messages in the k3s journal that indicate a failure that waiting will not resolve (docs/facts.md, Messages). */
-public enum K3sFatalLogPattern {
+/** Messages in the k3s journal that name the cause of a failed start (docs/facts.md, Messages). */
+enum K3sFatalLogPattern {
     MEMORY_CGROUP("failed to find memory cgroup", ProblemCode.K3S_NO_MEMORY_CGROUP),
     KMSG("failed to create kubelet: open /dev/kmsg", ProblemCode.K3S_NO_KMSG),
     CLOCK("certificate has expired or is not yet valid", ProblemCode.K3S_CLOCK_WRONG),
@@ -32,21 +30,11 @@ public enum K3sFatalLogPattern {
         this.code = code;
     }
 
-    /** Returns the problem indicated by the most recent matching line. */
-    public static Optional<Problem> findCause(String node, String journal) {
-        List<String> lines = journal.lines().toList().reversed();
-        for (String line : lines) {
-            for (K3sFatalLogPattern signature : values()) {
-                if (line.contains(signature.fragment)) {
-                    return Optional.of(Problem.blocking(signature.code, Map.of("node", node))
-                            .withDetail(truncate(line)));
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static String truncate(String line) {
-        return line.length() > 600 ? line.substring(0, 600) : line;
+    /** Returns the problem that a line of the journal indicates. */
+    static Optional<ProblemCode> classify(String line) {
+        return Stream.of(values())
+                .filter(pattern -> line.contains(pattern.fragment))
+                .map(pattern -> pattern.code)
+                .findFirst();
     }
 }

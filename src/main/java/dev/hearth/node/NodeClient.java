@@ -129,10 +129,11 @@ public final class NodeClient {
                 .all("left");
     }
 
-    /** Returns the known failure that the unit's journal shows, if any. */
-    public Optional<Problem> findFailureInJournal(String unit) throws ProblemException, InterruptedException {
-        return K3sFatalLogPattern.findCause(
-                node, runChecked(NodeCommands.readJournal(unit, 80)).stdout());
+    /** Returns the newest lines of a k3s unit's journal. */
+    public K3sJournal readJournal(String unit) throws ProblemException, InterruptedException {
+        return K3sJournal.parse(
+                node,
+                runChecked(NodeCommands.readJournal(unit, K3sJournal.MAX_LINES)).stdout());
     }
 
     /** Returns the MAC address that responds for an IP on the node's LAN. */

@@ -53,7 +53,11 @@ public final class NodeCommands {
             systemctl reset-failed "$1" 2>/dev/null || true
             systemctl restart --no-block "$1"
             """;
-    private static final String JOURNAL = "journalctl -u \"$1\" -n \"$2\" -o cat --no-pager --since=-3min";
+    /** Does not use --since, with which systemd 252 (Debian 12) returns the oldest lines instead of the newest. */
+    private static final String JOURNAL = """
+            journalctl -q -u "$1" -n "$2" -o short-unix --no-pager || exit
+            echo "now=$(date +%s)"
+            """;
     /**
      * Flushes the ARP cache first, because the kernel would keep using a stale entry for the IP's previous owner for
      * minutes.
@@ -240,7 +244,7 @@ public final class NodeCommands {
     }
 
     /**
-     * Prints the newest journal lines from the last three minutes.
+     * Prints the newest journal lines and the node's time. {@link K3sJournal#parse} parses the output.
      *
      * @param lines the maximum number of lines
      */

@@ -17,6 +17,7 @@ import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedArtifactRepository;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.simulator.model.SimulatedShell;
+import dev.hearth.simulator.model.SimulatedTransferStall;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,6 +107,13 @@ final class SimulatedRemoteHost implements RemoteHost {
             world.sleep(Duration.ofNanos(size * 1_000_000_000 / UPLOAD_BYTES_PER_SECOND / CHUNKS));
             if (!world.<Boolean, ProblemException>withLock(node::isUp)) {
                 throw connectionLost();
+            }
+            if (chunk == CHUNKS && node.name().equals("node2")) {
+                SimulatedTransferStall.await(
+                        world,
+                        SimulatedFault.UPLOAD_STALLS,
+                        transfer,
+                        Problem.blocking(ProblemCode.UPLOAD_STALLED, Map.of("host", access.host(), "path", target)));
             }
             transfer.onProgress(size * chunk / CHUNKS, size);
         }

@@ -34,6 +34,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SimulatedRemoteHosts implements RemoteHosts {
     private static final Duration HANDSHAKE_TIME = Duration.ofMillis(400);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /** A node that loses power sends no reset, so its open connection hangs until the keep-alives time out. */
+    private static final Duration DEAD_PEER_TIMEOUT = Duration.ofSeconds(20);
+
     private static final int PORT = 22;
     /** The SSH user on a Git host. */
     static final String GIT_USER = "git";
@@ -132,8 +135,9 @@ final class SimulatedRemoteHosts implements RemoteHosts {
             throw Problem.blocking(ProblemCode.SSH_NAME_UNKNOWN, problemArgs).asException();
         }
         if (node.isEmpty() || !world.withLock(now -> node.get().isUp(now))) {
-            connections.remove(access.destination());
-            world.sleep(CONNECT_TIMEOUT);
+            boolean powerCut =
+                    connections.remove(access.destination()) != null && world.hasFault(SimulatedFault.NODE_DIES);
+            world.sleep(powerCut ? DEAD_PEER_TIMEOUT : CONNECT_TIMEOUT);
             throw Problem.blocking(ProblemCode.SSH_UNREACHABLE, problemArgs)
                     .withRetry(RetryHint.SOON)
                     .asException();

@@ -163,6 +163,29 @@ class TroubleLabTest {
         }
     }
 
+    @Test
+    @Order(7)
+    void reportsPowerCutDuringJoinAsStallAndContinuesAfterBoot() throws Exception {
+        resetLab(3);
+        RunningCommand apply = hearth.start("apply");
+        assertTrue(apply.awaitStep("node3/join-server"), apply::output);
+        assertFalse(apply.exitsWithin(2_000), "the join finished before the power cut");
+        Lab.run("cut", "node3");
+        try {
+            Lab.report(
+                    "stall reported after a power cut",
+                    Lab.await(
+                            "the stall",
+                            () -> apply.output()
+                                    .lines()
+                                    .anyMatch(line -> line.contains("node3/join-server")
+                                            && line.matches(".*\"ssh-(unreachable|connection-lost)\".*"))));
+        } finally {
+            Lab.run("boot", "node3");
+        }
+        assertConverges(apply.awaitExit().output());
+    }
+
     private static void resetLab(int nodes) throws IOException {
         Lab.resetNodes(nodes);
         hearth.forgetHostKeys();

@@ -57,24 +57,7 @@ class NodeOutputParsingTest {
                 "K3S_FILE_SYSTEM|level=info msg=\"Waiting to retrieve agent configuration; server is not ready: \\\"overlayfs\\\" snapshotter cannot be enabled for \\\"/var/lib/rancher/k3s/agent/containerd\\\", try using \\\"fuse-overlayfs\\\" or \\\"native\\\": failed to mount overlay: invalid argument\""
             })
     void recognizesKnownJournalMessages(ProblemCode code, String line) {
-        String journal = "level=info msg=\"Starting k3s\"\n" + line + "\nk3s.service: Scheduled restart job\n";
-        assertEquals(
-                code,
-                K3sFatalLogPattern.findCause("node2", journal).orElseThrow().code());
-    }
-
-    @Test
-    void findsNoCauseInHarmlessJournal() {
-        assertTrue(K3sFatalLogPattern.findCause("node2", "level=info msg=\"Waiting to retrieve agent configuration\"\n")
-                .isEmpty());
-    }
-
-    @Test
-    void reportsMostRecentFailureInJournal() {
-        String journal = "no space left on device\nbind: address already in use\n";
-        assertEquals(
-                ProblemCode.K3S_PORT_TAKEN,
-                K3sFatalLogPattern.findCause("node2", journal).orElseThrow().code());
+        assertEquals(code, K3sFatalLogPattern.classify(line).orElseThrow());
     }
 
     @Test

@@ -182,10 +182,8 @@ class SimulatedCertificateIssuanceIT {
         homelab.setFault(SimulatedFault.WRONG_WEBHOOK, true);
         assertEquals(RunEvent.Outcome.FAILED, apply(withPrivateCa()));
         assertEquals(
-                List.of(ProblemCode.STEP_TIMEOUT),
+                List.of(ProblemCode.WEBHOOK_SILENT),
                 problems().stream().map(Problem::code).toList());
-        assertEquals(
-                "cluster/cert-manager-webhook", problems().getFirst().args().get("step"));
         assertTrue(objects().get(PrivateCaManifests.ISSUER).isEmpty());
         homelab.setFault(SimulatedFault.WRONG_WEBHOOK, false);
         assertEquals(RunEvent.Outcome.READY, apply(withPrivateCa()), this::describeFailures);

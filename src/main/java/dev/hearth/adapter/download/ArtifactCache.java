@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.download;
 
+import dev.hearth.adapter.TransferWatchdog;
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -124,13 +125,14 @@ public final class ArtifactCache implements ArtifactRepository {
     @Override
     public CachedFile fetch(ReleaseFile download, TransferListener transfer)
             throws ProblemException, InterruptedException {
-        try (DownloadLocks.Handle _ = contentStore.lock(download.url())) {
+        try (DownloadLocks.Handle _ = contentStore.lock(download.url());
+                TransferWatchdog watchdog = http.watch(download.url(), transfer)) {
             ExpectedChecksum checksum = knownChecksum(download);
             if (checksum.sha256() == null && checksum.provenance() == ChecksumSource.PUBLISHED) {
-                checksum = new ExpectedChecksum(fetchPublishedChecksum(download), ChecksumSource.PUBLISHED);
+                checksum = new ExpectedChecksum(fetchPublishedChecksum(download, watchdog), ChecksumSource.PUBLISHED);
             }
             Optional<CachedFile> cachedFile = findInCache(download, checksum);
-            CachedFile fetched = cachedFile.isPresent() ? cachedFile.get() : download(download, checksum, transfer);
+            CachedFile fetched = cachedFile.isPresent() ? cachedFile.get() : download(download, checksum, watchdog);
             if (fetched.checksumSource() == ChecksumSource.FIRST_SEEN && checksum.sha256() == null) {
                 firstSeenChecksums.record(download.name(), download.url(), fetched.sha256());
             }
@@ -177,7 +179,7 @@ public final class ArtifactCache implements ArtifactRepository {
      */
     private Optional<String> tryPublishedChecksum(ReleaseFile download) throws InterruptedException {
         try {
-            return Optional.of(fetchPublishedChecksum(download));
+            return Optional.of(fetchPublishedChecksum(download, TransferListener.noOp()));
         } catch (ProblemException e) {
             return Optional.empty();
         }
@@ -249,9 +251,10 @@ public final class ArtifactCache implements ArtifactRepository {
                 : Optional.empty();
     }
 
-    private String fetchPublishedChecksum(ReleaseFile download) throws ProblemException, InterruptedException {
+    private String fetchPublishedChecksum(ReleaseFile download, TransferListener transfer)
+            throws ProblemException, InterruptedException {
         String checksums = String.valueOf(download.checksums());
-        Optional<byte[]> list = reader.readSmallFile(URI.create(checksums));
+        Optional<byte[]> list = reader.readSmallFile(URI.create(checksums), transfer);
         Optional<String> checksum =
                 list.flatMap(bytes -> new ChecksumList(bytes).findChecksum(URI.create(download.url())));
         return checksum.orElseThrow(() -> DownloadErrors.problem(ProblemCode.CHECKSUM_MISSING, download.url())

@@ -12,7 +12,9 @@ import java.net.URI;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +29,12 @@ final class DownloadErrors {
     static final class HttpStatusException extends IOException {
         private static final long serialVersionUID = 1L;
         private final int status;
+        private final @Nullable Duration retryAfter;
 
-        HttpStatusException(int status, String detail) {
+        HttpStatusException(int status, String detail, Optional<Duration> retryAfter) {
             super("HTTP " + status + detail);
             this.status = status;
+            this.retryAfter = retryAfter.orElse(null);
         }
     }
 
@@ -57,6 +61,13 @@ final class DownloadErrors {
                 || (e instanceof SSLHandshakeException && findCause(e, EOFException.class) == null);
         boolean addressError = findCause(e, IllegalArgumentException.class) != null;
         return certificateError || addressError ? RetryHint.AFTER_FIX : RetryHint.SOON;
+    }
+
+    /** Returns the pause that the server asked for with a Retry-After header. */
+    static Optional<Duration> requestedPause(IOException e) {
+        return e instanceof HttpStatusException statusError
+                ? Optional.ofNullable(statusError.retryAfter)
+                : Optional.empty();
     }
 
     static ProblemException failed(URI uri, IOException e) {

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.download;
 
 import dev.hearth.domain.checksum.Sha256;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.TransferListener;
 import dev.hearth.support.AtomicFile;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -66,6 +68,11 @@ final class DownloadSpeedStore {
                             / Math.max(1, nanoClock.getAsLong() - startNanos)));
                 }
                 transfer.onProgress(bytes, total);
+            }
+
+            @Override
+            public void onRetry(Problem cause, Duration pause) {
+                transfer.onRetry(cause, pause);
             }
         };
     }

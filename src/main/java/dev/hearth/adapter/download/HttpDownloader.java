@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.download;
 
+import dev.hearth.adapter.TransferWatchdog;
 import dev.hearth.adapter.TrustManagers;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.engine.execution.EngineClock;
@@ -38,7 +40,10 @@ final class HttpDownloader {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_ATTEMPTS_WITHOUT_PROGRESS = 3;
     private static final int MAX_ATTEMPTS = 20;
-    static final long SMALL_FILE_LIMIT = 1 << 20;
+    /** A server that asks for a longer pause fails the download instead. */
+    private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(5);
+
+    static final int SMALL_FILE_LIMIT = 1 << 20;
     private static final Set<Integer> NOT_FOUND_STATUSES = Set.of(404, 410);
     private final EngineClock clock;
     private final Duration idleTimeout;
@@ -61,6 +66,12 @@ final class HttpDownloader {
         return new HttpDownloader(clock, IDLE_TIMEOUT, TrustManagers::context);
     }
 
+    /** Watches a download, so that a stall is reported well before the idle timeout ends the attempt. */
+    TransferWatchdog watch(String url, TransferListener transfer) {
+        return TransferWatchdog.start(
+                transfer, DownloadErrors.problem(ProblemCode.DOWNLOAD_STALLED, url), idleTimeout.dividedBy(2));
+    }
+
     /** Creates the client lazily, because loading the system trust store takes longer than most commands do. */
     private synchronized HttpClient client() {
         if (client == null) {
@@ -80,7 +91,7 @@ final class HttpDownloader {
      *
      * @throws ProblemException DOWNLOAD_FAILED, DOWNLOAD_NOT_A_FILE
      */
-    Optional<byte[]> readSmallFile(URI uri) throws ProblemException, InterruptedException {
+    Optional<byte[]> readSmallFile(URI uri, TransferListener transfer) throws ProblemException, InterruptedException {
         try {
             HttpResponse<byte[]> response = withRetries(
                     uri,
@@ -91,12 +102,12 @@ final class HttpDownloader {
                                         HttpResponse.BodyHandlers.ofByteArray(), SMALL_FILE_LIMIT),
                                 new AtomicLong());
                         if (received.statusCode() != 200 && !NOT_FOUND_STATUSES.contains(received.statusCode())) {
-                            throw new DownloadErrors.HttpStatusException(
-                                    received.statusCode(), describeRedirect(received));
+                            throw statusError(received);
                         }
                         return received;
                     },
-                    () -> 0);
+                    () -> 0,
+                    transfer);
             if (response.statusCode() != 200) {
                 return Optional.empty();
             }
@@ -158,7 +169,7 @@ final class HttpDownloader {
     boolean download(URI uri, PartialDownload part, TransferListener transfer)
             throws ProblemException, InterruptedException, IOException {
         boolean resumed = part.version().isPresent();
-        withRetries(uri, () -> downloadOnce(uri, part, transfer), () -> size(part));
+        withRetries(uri, () -> downloadOnce(uri, part, transfer), () -> size(part), transfer);
         return resumed;
     }
 
@@ -187,7 +198,7 @@ final class HttpDownloader {
                     "the server rejected the range request or sent a different range");
         }
         if (status != 200 && status != 206) {
-            throw new DownloadErrors.HttpStatusException(status, describeRedirect(response));
+            throw statusError(response);
         }
         return response;
     }
@@ -200,7 +211,7 @@ final class HttpDownloader {
         long bytes();
     }
 
-    private <T> T withRetries(URI uri, Attempt<T> attempt, Progress progress)
+    private <T> T withRetries(URI uri, Attempt<T> attempt, Progress progress, TransferListener transfer)
             throws ProblemException, InterruptedException, FileBodySubscriber.DiskWriteException {
         int attemptsWithoutProgress = 0;
         for (int attempts = 1; ; attempts++) {
@@ -211,12 +222,23 @@ final class HttpDownloader {
                 throw e;
             } catch (IOException e) {
                 attemptsWithoutProgress = progress.bytes() > before ? 0 : attemptsWithoutProgress + 1;
-                if (DownloadErrors.retryPolicyFor(e) != RetryHint.SOON
+                Optional<Duration> requestedPause = DownloadErrors.requestedPause(e);
+                ProblemException failure = DownloadErrors.failed(uri, e);
+                if (failure.problem().retry() != RetryHint.SOON
+                        || requestedPause
+                                .filter(pause -> pause.compareTo(MAX_RETRY_AFTER) > 0)
+                                .isPresent()
                         || attemptsWithoutProgress >= MAX_ATTEMPTS_WITHOUT_PROGRESS
                         || attempts >= MAX_ATTEMPTS) {
-                    throw DownloadErrors.failed(uri, e);
+                    // The engine would retry a transient problem sooner than the server allows.
+                    throw requestedPause.isPresent()
+                            ? new ProblemException(failure.problem().withRetry(RetryHint.AFTER_FIX), e)
+                            : failure;
                 }
-                clock.sleep(Duration.ofSeconds(attemptsWithoutProgress == 0 ? 1 : 2L * attemptsWithoutProgress - 1));
+                Duration pause = requestedPause.orElse(
+                        Duration.ofSeconds(attemptsWithoutProgress == 0 ? 1 : 2L * attemptsWithoutProgress - 1));
+                transfer.onRetry(failure.problem(), pause);
+                clock.sleep(pause);
             }
         }
     }
@@ -250,6 +272,17 @@ final class HttpDownloader {
 
     private static HttpRequest.Builder newRequest(URI uri) {
         return HttpRequest.newBuilder(uri).header("Accept-Encoding", "identity").header("User-Agent", "hearth");
+    }
+
+    private DownloadErrors.HttpStatusException statusError(HttpResponse<?> response) {
+        Optional<Duration> retryAfter = RetryAfter.parse(response.headers(), clock.now());
+        return new DownloadErrors.HttpStatusException(
+                response.statusCode(),
+                describeRedirect(response)
+                        + retryAfter
+                                .map(pause -> ", Retry-After: " + pause.toSeconds() + " s")
+                                .orElse(""),
+                retryAfter);
     }
 
     /** Describes the target of a redirect that was not followed. */

@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
+import dev.hearth.port.TransferListener;
 import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -96,7 +97,7 @@ final class ReleasesLoader {
                     : Optional.empty();
         }
         try {
-            return http.readSmallFile(mirrorFile);
+            return http.readSmallFile(mirrorFile, TransferListener.noOp());
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.DOWNLOAD_NOT_A_FILE) {
                 throw withField(ReleasesParser.unreadable(mirrorFile.toString(), HtmlDetector.MEDIA_TYPE, e), MIRROR);
@@ -141,11 +142,16 @@ final class ReleasesLoader {
     }
 
     private static byte[] readBytes(Path file, FieldPath field) throws ProblemException {
-        try {
-            if (Files.size(file) > HttpDownloader.SMALL_FILE_LIMIT) {
-                throw withField(ReleasesParser.unreadable(file.toString(), Files.size(file) + " bytes", null), field);
+        // The size is not checked in advance, because a pipe or a device reports a size of 0.
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(HttpDownloader.SMALL_FILE_LIMIT + 1);
+            if (content.length > HttpDownloader.SMALL_FILE_LIMIT) {
+                throw withField(
+                        ReleasesParser.unreadable(
+                                file.toString(), "larger than " + HttpDownloader.SMALL_FILE_LIMIT + " bytes", null),
+                        field);
             }
-            return Files.readAllBytes(file);
+            return content;
         } catch (IOException e) {
             throw withField(
                     ReleasesParser.unreadable(file.toString(), e.getClass().getSimpleName(), e), field);

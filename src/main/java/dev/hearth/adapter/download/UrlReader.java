@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.download;
 
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.TransferListener;
 import java.io.IOException;
@@ -23,12 +24,18 @@ final class UrlReader {
     }
 
     /** Reads a small file into memory. Returns empty if it does not exist. */
-    Optional<byte[]> readSmallFile(URI uri) throws ProblemException, InterruptedException {
+    Optional<byte[]> readSmallFile(URI uri, TransferListener transfer) throws ProblemException, InterruptedException {
         if (ReleaseUrlResolver.isHttp(uri)) {
-            return http.readSmallFile(uri);
+            return http.readSmallFile(uri, transfer);
         }
-        try {
-            return Optional.of(Files.readAllBytes(Path.of(uri)));
+        try (InputStream in = Files.newInputStream(Path.of(uri))) {
+            byte[] content = in.readNBytes(HttpDownloader.SMALL_FILE_LIMIT + 1);
+            if (content.length > HttpDownloader.SMALL_FILE_LIMIT) {
+                throw DownloadErrors.problem(ProblemCode.DOWNLOAD_FAILED, uri.toString())
+                        .withDetail("larger than " + HttpDownloader.SMALL_FILE_LIMIT + " bytes")
+                        .asException();
+            }
+            return Optional.of(content);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.ssh;
 
+import dev.hearth.adapter.TransferWatchdog;
 import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -91,9 +92,11 @@ final class FileUpload {
                         "upload", RECEIVE_SCRIPT, target, mode, sha256.toLowerCase(Locale.ROOT), Long.toString(size))
                 .asRoot()
                 .withTimeout(timeout);
+        Problem stalled = Problem.blocking(
+                ProblemCode.UPLOAD_STALLED, Map.of("host", host.access().host(), "path", target));
         CommandResult result;
-        try {
-            result = host.run(command, stdin -> streamFile(source, size, stdin, transfer));
+        try (TransferWatchdog watchdog = TransferWatchdog.start(transfer, stalled, TransferWatchdog.STALL_AFTER)) {
+            result = host.run(command, stdin -> streamFile(source, size, stdin, watchdog));
         } catch (UncheckedIOException e) {
             throw unreadable(source, e);
         }

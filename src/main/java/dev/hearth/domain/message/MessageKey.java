@@ -22,6 +22,7 @@ public enum MessageKey {
     NO_RESPONSE,
     AND_MORE("names", "count"),
     ATTEMPT("attempt", "total", "millis"),
+    RETRYING_IN("seconds"),
     WAITING_FOR_STEP("step"),
     FILE_COUNT("count"),
     OBJECT_COUNT("count"),

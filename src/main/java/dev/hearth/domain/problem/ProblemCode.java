@@ -200,6 +200,8 @@ public enum ProblemCode {
     K3S_PORT_TAKEN,
     K3S_DISK_FULL,
     K3S_FILE_SYSTEM,
+    /** k3s keeps logging an error that Hearth does not recognize. */
+    K3S_REPEATING_ERROR,
     /**
      * A k3s setting that Hearth did not make conflicts with the plan. Arguments: {@code node}, {@code place} (the file
      * and line, or the systemd unit), {@code found} (the setting).
@@ -324,6 +326,10 @@ public enum ProblemCode {
     // Downloads.
     /** Arguments: {@code url}. */
     DOWNLOAD_FAILED,
+    /** A download is receiving no data. */
+    DOWNLOAD_STALLED,
+    /** A node is accepting no data of an upload. */
+    UPLOAD_STALLED,
     /** Arguments: {@code url}, {@code found} (the actual checksum), {@code required} (the expected checksum). */
     DOWNLOAD_CORRUPT,
     /** Arguments: {@code url}, {@code found} (what the server returned instead of the file). */

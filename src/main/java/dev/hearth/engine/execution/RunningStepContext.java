@@ -2,28 +2,35 @@
 package dev.hearth.engine.execution;
 
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
 import dev.hearth.engine.plan.UnmetDependencyException;
 import dev.hearth.engine.state.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The context of a running step. It is thread-safe. */
 final class RunningStepContext implements StepContext {
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(250);
-    private final StepId step;
+    private final StepInfo info;
     private final StepOutputs outputs;
     private final EngineClock clock;
     private final StepEventChannel channel;
-    private volatile boolean applied;
+    private volatile @Nullable Duration appliedAt;
+    private Duration lastProgressAt;
+    private LocalizableMessage lastNote = LocalizableMessage.EMPTY;
+    private int stallReports;
     private Duration nextProgressAt = Duration.ZERO;
 
-    RunningStepContext(StepId step, StepOutputs outputs, EngineClock clock, StepEventChannel channel) {
-        this.step = step;
+    RunningStepContext(StepInfo info, StepOutputs outputs, EngineClock clock, StepEventChannel channel) {
+        this.info = info;
+        this.lastProgressAt = clock.elapsed();
         this.outputs = outputs;
         this.clock = clock;
         this.channel = channel;
@@ -43,22 +50,42 @@ final class RunningStepContext implements StepContext {
 
     @Override
     public boolean wasApplied() {
-        return applied;
+        return appliedAt != null;
+    }
+
+    @Override
+    public Duration sinceApplied() {
+        Duration start = appliedAt;
+        return start == null ? Duration.ZERO : clock.elapsed().minus(start);
     }
 
     void markApplied() {
-        applied = true;
+        appliedAt = clock.elapsed();
     }
 
-    /** Reports progress at most four times per second. Completion is always reported. */
+    /** Reports progress at most four times per second. Completion and the end of a stall are always reported. */
     @Override
     public synchronized void reportProgress(double fraction, LocalizableMessage note) {
         double clamped = Double.isNaN(fraction) ? 0 : Math.clamp(fraction, 0, 1);
         Duration now = clock.elapsed();
-        if (clamped >= 1 || now.compareTo(nextProgressAt) >= 0) {
+        lastProgressAt = now;
+        lastNote = note;
+        if (clamped >= 1 || stallReports > 0 || now.compareTo(nextProgressAt) >= 0) {
             nextProgressAt = now.plus(PROGRESS_INTERVAL);
-            channel.send(new RunEvent.StepProgress(step, clamped, note));
+            stallReports = 0;
+            channel.send(new RunEvent.StepProgress(info.id(), clamped, note));
         }
+    }
+
+    @Override
+    public synchronized void reportStall(Problem cause) {
+        channel.send(new RunEvent.StepVerifying(
+                info.id(),
+                ++stallReports,
+                info.retryPolicy().pollTarget(),
+                lastNote,
+                clock.elapsed().minus(lastProgressAt),
+                cause));
     }
 
     @Override

@@ -57,7 +57,7 @@ final class StepRunner {
         this.clock = clock;
         this.channel = channel;
         this.speculativeProbe = speculativeProbe;
-        this.context = new RunningStepContext(info.id(), outputs, clock, channel);
+        this.context = new RunningStepContext(info, outputs, clock, channel);
     }
 
     /**
@@ -150,6 +150,8 @@ final class StepRunner {
      * limited time.
      */
     private ProbeResult firstProbe(boolean dryRun) throws ProblemException, InterruptedException {
+        FailureStreak failures = new FailureStreak(clock);
+        failures.beginAttempt();
         if (speculativeProbe.isPresent()) {
             Optional<ProbeResult.Satisfied> speculativeResult =
                     speculativeProbe.get().awaitResult(outputs);
@@ -181,7 +183,7 @@ final class StepRunner {
                 status = LocalizableMessage.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
-            if (!poller.awaitNextPoll(status, Optional.empty())) {
+            if (!poller.awaitNextPoll(status, problem.flatMap(failures::recordFailure))) {
                 throw problem.orElseGet(poller::timeoutProblem).asException();
             }
         }
@@ -190,14 +192,17 @@ final class StepRunner {
     private StepResult applyWithRetries(LocalizableMessage reason, List<PlannedChange> changes, Duration started)
             throws ProblemException, InterruptedException {
         throwIfCancelled();
+        FailureStreak failures = new FailureStreak(clock);
         for (int attempt = 1;
                 channel.awaitApplyPermit(new RunEvent.StepActing(info.id(), attempt, reason, changes));
                 attempt++) {
+            failures.beginAttempt();
             Optional<Problem> transientFailure = tryApply(attempt);
             throwIfCancelled();
             if (transientFailure.isEmpty()) {
                 return verify(started);
             }
+            failures.recordFailure(transientFailure.get()).ifPresent(context::reportStall);
             backOff(attempt, transientFailure.get());
         }
         return StepResult.of(new RunEvent.StepCancelled(info.id()));
@@ -230,14 +235,15 @@ final class StepRunner {
 
     private StepResult verify(Duration started) throws ProblemException, InterruptedException {
         Poller poller = new Poller(info, info.retryPolicy().timeout(), clock, channel);
+        FailureStreak failures = new FailureStreak(clock);
         while (true) {
             Optional<Problem> suspectedCause;
-            // A brief loss of connection is not reported as the suspected cause of a delay. If it persists, the step
-            // fails with the connection error.
-            Optional<Problem> reportedCause = Optional.empty();
+            Optional<Problem> reportedCause;
             LocalizableMessage status;
             try {
+                failures.beginAttempt();
                 ProbeResult probe = step.probe(context);
+                failures.recordSuccess();
                 if (probe instanceof ProbeResult.Satisfied satisfied) {
                     Duration duration = clock.elapsed().minus(started);
                     return new StepResult(
@@ -256,6 +262,7 @@ final class StepRunner {
                     throw e;
                 }
                 suspectedCause = Optional.of(e.problem());
+                reportedCause = failures.recordFailure(e.problem());
                 status = LocalizableMessage.verbatim(e.problem().code().id());
             }
             throwIfCancelled();

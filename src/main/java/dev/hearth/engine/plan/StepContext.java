@@ -2,6 +2,7 @@
 package dev.hearth.engine.plan;
 
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.problem.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -35,6 +36,11 @@ public interface StepContext {
      */
     boolean wasApplied();
 
+    /** Returns the time since this run last began to apply the step, or zero if it has not. */
+    default Duration sinceApplied() {
+        return Duration.ZERO;
+    }
+
     /**
      * Reports the progress of an apply.
      *
@@ -42,6 +48,9 @@ public interface StepContext {
      * @param note a short fact, such as {@code 41 of 62 MB}
      */
     void reportProgress(double fraction, LocalizableMessage note);
+
+    /** Reports why an apply is making no progress. The step is shown as stalled until it reports progress again. */
+    default void reportStall(Problem cause) {}
 
     /**
      * Sleeps on the run's clock. Use it when an apply must wait for one change to take effect before making the next.

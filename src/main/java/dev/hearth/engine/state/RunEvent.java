@@ -92,7 +92,8 @@ public sealed interface RunEvent {
 
     /**
      * The step is polling, after an apply or for its first probe result. The event is sent when the status changes and
-     * about once per second.
+     * about once per second. With a suspected cause, it also reports a stalled apply, which the next
+     * {@link StepProgress} or {@link StepActing} ends.
      *
      * @param attempt the number of probes in this wait so far, starting at 1
      * @param pollTarget what is being polled

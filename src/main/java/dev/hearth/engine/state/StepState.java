@@ -133,7 +133,7 @@ public record StepState(
                         .with(new Work(e.attempt(), e.reason(), e.changes(), false, ""))
                         .with(new Progress(0, LocalizableMessage.EMPTY));
             case RunEvent.StepProgress e ->
-                with(new Progress(e.fraction(), e.note())).withMinCompletion((int) (800 * e.fraction()));
+                withoutStall().with(new Progress(e.fraction(), e.note())).withMinCompletion((int) (800 * e.fraction()));
             case RunEvent.StepVerifying e -> withPoll(e, expectedDuration);
             case RunEvent.StepSatisfied e -> finish(StepStatus.SATISFIED, at).withEvidence(e.evidence());
             case RunEvent.StepDone e -> finish(StepStatus.DONE, at).withEvidence(e.evidence());
@@ -164,11 +164,28 @@ public record StepState(
                 started,
                 ended,
                 completedPermille);
-        if (polling.status != StepStatus.VERIFYING) {
+        if (polling.status != StepStatus.VERIFYING || e.suspectedCause() != null) {
             return polling;
         }
         long permille = 1000 * e.waited().toMillis() / Math.max(1, expectedDuration.toMillis());
         return polling.withMinCompletion(Math.clamp(permille, 300, 950));
+    }
+
+    /** Ends a stall, because the step has made progress. A stalled apply continues. */
+    private StepState withoutStall() {
+        return poll.suspectedCause() == null
+                ? this
+                : new StepState(
+                        status == StepStatus.VERIFYING ? StepStatus.ACTING : status,
+                        work,
+                        progress,
+                        INITIAL.poll,
+                        evidence,
+                        failure,
+                        rootFailure,
+                        started,
+                        ended,
+                        completedPermille);
     }
 
     private StepState finish(StepStatus finalStatus, Instant at) {

@@ -46,7 +46,13 @@ final class AwaitServerReadyStep implements Step, ScriptExportable {
         NodeMembership membership = NodeMembership.of(
                 spec, context.require(OutputKeys.EXISTING_CLUSTER).leadServer(), ports, context);
         LocalizableMessage evidence = LocalizableMessage.words(membership.node().name(), membership.summary());
-        return membership.isComplete() ? membership.toSatisfied(evidence) : ProbeResult.needed(evidence);
+        return membership.isComplete()
+                ? membership.toSatisfied(evidence)
+                : K3sStartupDiagnosis.explain(
+                        context,
+                        membership.node(),
+                        ports.shell(membership.node()),
+                        new ProbeResult.Needed(evidence, List.of()));
     }
 
     @Override

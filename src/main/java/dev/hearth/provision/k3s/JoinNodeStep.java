@@ -5,7 +5,6 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -28,7 +27,6 @@ import dev.hearth.provision.step.StepIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -95,13 +93,15 @@ final class JoinNodeStep implements Step, ScriptExportable {
         earlierServers().stream()
                 .filter(server -> context.find(OutputKeys.facts(server.name())).isPresent())
                 .forEach(server -> context.requireSucceeded(StepIds.join(server)));
-        Optional<Problem> cause = K3sStartupDiagnosis.findFatalCause(context, node, shell, state);
-        return cause.<ProbeResult>map(ProbeResult.Impossible::new)
-                .orElseGet(() -> ProbeResult.needed(
+        return K3sStartupDiagnosis.explain(
+                context,
+                node,
+                shell,
+                new ProbeResult.Needed(
                         LocalizableMessage.list(
                                 LocalizableMessage.words(NodeConfigs.unitName(node), state), membership.summary()),
-                        new PlannedChange(
-                                PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name())));
+                        List.of(new PlannedChange(
+                                PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name()))));
     }
 
     @Override

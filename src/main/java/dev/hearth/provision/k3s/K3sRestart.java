@@ -11,6 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepLock;
 import dev.hearth.node.NodeClient;
@@ -20,6 +21,7 @@ import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -127,6 +129,13 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         }
         NodeMembership membership = NodeMembership.of(spec, node, ports, context);
         return membership.isComplete() ? Optional.empty() : Optional.of(membership.summary());
+    }
+
+    /** Returns the result of a probe that found an unmet condition, with the cause if the k3s journal shows one. */
+    public ProbeResult explain(StepContext context, LocalizableMessage unmetCondition, PlannedChange... changes)
+            throws ProblemException, InterruptedException {
+        return K3sStartupDiagnosis.explain(
+                context, node, ports.shell(node), new ProbeResult.Needed(unmetCondition, List.of(changes)));
     }
 
     public String unitName() {

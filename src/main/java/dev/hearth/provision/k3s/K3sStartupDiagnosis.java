@@ -5,35 +5,61 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.StepContext;
+import dev.hearth.node.K3sJournal;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.SystemdUnitState;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.NodeConfigs;
+import java.time.Duration;
 import java.util.Optional;
 
-/** Diagnoses a k3s service that does not start. */
-final class K3sStartupDiagnosis {
+/** Reads the journal of a k3s service that a step is waiting for, and explains the wait. */
+public final class K3sStartupDiagnosis {
+
+    /** No error can have repeated sooner, so the journal is not worth reading yet. */
+    private static final Duration FIRST_READ_AFTER = Duration.ofSeconds(5);
+
+    private static final Duration MAX_AGE = Duration.ofMinutes(3);
+
     private K3sStartupDiagnosis() {}
 
     /**
-     * Returns a cause that waiting cannot fix. The journal is searched once the service has restarted twice since
-     * Hearth started it, because an older or first failure may be transient. The exception is a server that etcd knows
-     * under another IP address: k3s never exits in that case and only logs the error repeatedly.
+     * Returns {@code pending} unless the journal shows a cause.
+     *
+     * <p>A k3s that keeps exiting with a recognized error fails the step. So does a server that etcd knows under
+     * another IP address, although k3s never exits in that case. Any other repeating error only stalls the step,
+     * because k3s keeps retrying and starts once the cause is gone.
      */
-    static Optional<Problem> findFatalCause(
-            StepContext context, NodeSpec node, NodeClient shell, SystemdUnitState state)
+    public static ProbeResult explain(StepContext context, NodeSpec node, NodeClient shell, ProbeResult.Needed pending)
             throws ProblemException, InterruptedException {
-        if (!context.wasApplied() || state.isRunning()) {
-            return Optional.empty();
+        if (!context.wasApplied() || context.sinceApplied().compareTo(FIRST_READ_AFTER) < 0) {
+            return pending;
         }
-        boolean failing = state.restarts() >= 2 || state.activeState().equals("failed");
-        boolean member = context.find(OutputKeys.facts(node.name()))
+        String unit = NodeConfigs.unitName(node);
+        SystemdUnitState state = shell.unitState(unit);
+        // Older lines may show a failure that the user or this step has fixed.
+        K3sJournal journal =
+                shell.readJournal(unit).within(context.sinceApplied()).within(MAX_AGE);
+        boolean exiting = !state.isRunning()
+                && (state.restarts() >= 2 || state.activeState().equals("failed"));
+        Optional<Problem> fatal = journal.findKnownError()
+                .filter(problem -> exiting
+                        || (problem.code() == ProblemCode.K3S_NOT_MEMBER
+                                && !state.isRunning()
+                                && hasEtcdData(context, node)));
+        if (fatal.isPresent()) {
+            return new ProbeResult.Impossible(fatal.get());
+        }
+        return (exiting ? journal.findExitMessage() : journal.findRepeatingError())
+                .<ProbeResult>map(cause -> new ProbeResult.Stalled(pending.reason(), cause))
+                .orElse(pending);
+    }
+
+    private static boolean hasEtcdData(StepContext context, NodeSpec node) {
+        return context.find(OutputKeys.facts(node.name()))
                 .filter(facts -> facts.k3s().etcdMember())
                 .isPresent();
-        return failing || member
-                ? shell.findFailureInJournal(NodeConfigs.unitName(node))
-                        .filter(problem -> failing || problem.code() == ProblemCode.K3S_NOT_MEMBER)
-                : Optional.empty();
     }
 }

@@ -95,10 +95,11 @@ final class ReloadK3sStep implements Step {
         }
         Optional<LocalizableMessage> missing =
                 context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
-        return missing.<ProbeResult>map(ProbeResult::needed)
-                .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.list(
+        return missing.isPresent()
+                ? restart.explain(context, missing.get())
+                : ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.CONFIG_LOADED.of(K3sPaths.CONFIG),
-                        process.certificatesExpireAt().map(until -> MessageKey.CERTIFICATES_VALID.of(toDate(until))))));
+                        process.certificatesExpireAt().map(until -> MessageKey.CERTIFICATES_VALID.of(toDate(until)))));
     }
 
     private static LocalDate toDate(Instant time) {

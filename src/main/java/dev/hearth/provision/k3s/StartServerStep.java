@@ -7,6 +7,7 @@ import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
@@ -86,21 +87,20 @@ final class StartServerStep implements Step, ScriptExportable {
         if (node.equals(spec.firstServer()) && !state.isRunning()) {
             context.requireSucceeded(StepIds.install(node));
         }
-        Optional<Problem> cause = K3sStartupDiagnosis.findFatalCause(context, node, shell, state);
-        Optional<Problem> quorumLoss = cause.isEmpty() && context.wasApplied() && stopped.isEmpty()
-                ? QuorumLossCheck.check(spec, ports, context)
-                : Optional.empty();
-        if (quorumLoss.isPresent()) {
-            return new ProbeResult.Stalled(
-                    LocalizableMessage.verbatim(node.name() + " k3s " + state), quorumLoss.get());
-        }
         List<PlannedChange> changes = Stream.concat(
                         state.isRunning() ? Stream.empty() : Stream.of(node), stopped.stream())
                 .map(server -> new PlannedChange(PlannedChange.Verb.START, "k3s.service", server.name()))
                 .toList();
-        return cause.<ProbeResult>map(ProbeResult.Impossible::new)
-                .orElseGet(() ->
-                        new ProbeResult.Needed(LocalizableMessage.verbatim(node.name() + " k3s " + state), changes));
+        LocalizableMessage status = LocalizableMessage.verbatim(node.name() + " k3s " + state);
+        ProbeResult result = K3sStartupDiagnosis.explain(context, node, shell, new ProbeResult.Needed(status, changes));
+        // Without quorum, k3s logs errors that only follow from it.
+        boolean recognized = result instanceof ProbeResult.Impossible
+                || (result instanceof ProbeResult.Stalled stalled
+                        && stalled.suspectedCause().code() != ProblemCode.K3S_REPEATING_ERROR);
+        Optional<Problem> quorumLoss = !recognized && context.wasApplied() && stopped.isEmpty()
+                ? QuorumLossCheck.check(spec, ports, context)
+                : Optional.empty();
+        return quorumLoss.isPresent() ? new ProbeResult.Stalled(status, quorumLoss.get()) : result;
     }
 
     @Override

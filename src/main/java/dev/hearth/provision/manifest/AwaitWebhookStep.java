@@ -15,6 +15,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,9 @@ public final class AwaitWebhookStep implements Step, ScriptExportable {
      */
     private static final Pattern NETWORK_FAILURE =
             Pattern.compile("deadline exceeded|i/o timeout|no route to host|Client.Timeout");
+
+    /** How long a starting webhook may refuse connections before the step counts as stalled. */
+    private static final Duration STARTUP_TIME = Duration.ofSeconds(20);
 
     private final StepInfo info;
     private final KubernetesManifest sample;
@@ -61,6 +65,7 @@ public final class AwaitWebhookStep implements Step, ScriptExportable {
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.WEBHOOK_SILENT) {
                 return NETWORK_FAILURE.matcher(e.problem().detail()).find()
+                                || context.sinceApplied().compareTo(STARTUP_TIME) > 0
                         ? new ProbeResult.Stalled(
                                 LocalizableMessage.verbatim(e.problem().detail()), e.problem())
                         : ProbeResult.needed(

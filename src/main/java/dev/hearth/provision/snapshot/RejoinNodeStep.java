@@ -79,11 +79,13 @@ final class RejoinNodeStep implements Step {
         Optional<LocalizableMessage> missing = hasOutdatedConfig(context)
                 ? Optional.of(MessageKey.OLD_ADDRESSES.of(K3sPaths.CONFIG))
                 : service.findUnmetCondition(context);
-        return missing.<ProbeResult>map(reason -> ProbeResult.needed(
-                        reason,
-                        new PlannedChange(PlannedChange.Verb.JOIN, service.unitName() + ".service", node.name())))
-                .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.verbatim(
-                        node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True")));
+        return missing.isPresent()
+                ? service.explain(
+                        context,
+                        missing.get(),
+                        new PlannedChange(PlannedChange.Verb.JOIN, service.unitName() + ".service", node.name()))
+                : ProbeResult.satisfied(LocalizableMessage.verbatim(
+                        node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True"));
     }
 
     @Override

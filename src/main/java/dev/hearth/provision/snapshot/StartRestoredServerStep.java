@@ -21,6 +21,7 @@ import dev.hearth.node.NodeClient;
 import dev.hearth.node.SystemdUnitState;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.K3sStartupDiagnosis;
 import dev.hearth.provision.k3s.config.SnapshotRestoreConfigs;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
@@ -58,9 +59,13 @@ final class StartRestoredServerStep implements Step {
         SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
         Optional<Secret> kubeconfig = shell.readKubeconfig();
         if (!state.isRunning() || !state.enabled() || kubeconfig.isEmpty()) {
-            return ProbeResult.needed(
-                    LocalizableMessage.verbatim("k3s " + state),
-                    new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()));
+            return K3sStartupDiagnosis.explain(
+                    context,
+                    source,
+                    shell,
+                    new ProbeResult.Needed(
+                            LocalizableMessage.verbatim("k3s " + state),
+                            List.of(new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()))));
         }
         String version =
                 ports.apis().open(source.address().toString(), kubeconfig.get()).version();

@@ -3,9 +3,11 @@ package dev.hearth.provision.step;
 
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.TransferListener;
+import java.time.Duration;
 import java.util.Locale;
 
 /** Formats the progress and the result of file transfers. */
@@ -13,11 +15,27 @@ public final class TransferMessages {
     private TransferMessages() {}
 
     public static TransferListener progress(StepContext context) {
-        return (bytes, total) -> context.reportProgress(
-                total > 0 ? (double) bytes / total : 0,
-                total > 0
-                        ? MessageKey.MEGABYTES_TRANSFERRED.of(megabytes(bytes), megabytes(total))
-                        : LocalizableMessage.verbatim(megabytes(bytes) + " MB"));
+        return new TransferListener() {
+            @Override
+            public void onProgress(long bytes, long total) {
+                context.reportProgress(
+                        total > 0 ? (double) bytes / total : 0,
+                        total > 0
+                                ? MessageKey.MEGABYTES_TRANSFERRED.of(megabytes(bytes), megabytes(total))
+                                : LocalizableMessage.verbatim(megabytes(bytes) + " MB"));
+            }
+
+            @Override
+            public void onStall(Problem cause) {
+                context.reportStall(cause);
+            }
+
+            @Override
+            public void onRetry(Problem cause, Duration pause) {
+                context.log(LocalizableMessage.clauses(cause.detail(), MessageKey.RETRYING_IN.of(pause.toSeconds())));
+                context.reportStall(cause);
+            }
+        };
     }
 
     public static LocalizableMessage evidence(ArtifactRepository.CachedFile file) {

@@ -92,8 +92,9 @@ final class UpgradeNodeStep implements Step {
         }
         // Check this even if an earlier run upgraded the node. The next node must wait until this one is back.
         Optional<LocalizableMessage> missing = restart.findUnmetCondition(context);
-        return missing.<ProbeResult>map(reason -> ProbeResult.needed(reason, restart.change()))
-                .orElseGet(() -> ProbeResult.satisfied(MessageKey.RUNNING_VERSION.of(version)));
+        return missing.isPresent()
+                ? restart.explain(context, missing.get(), restart.change())
+                : ProbeResult.satisfied(MessageKey.RUNNING_VERSION.of(version));
     }
 
     /** The upload ends with a rename, so the file is always either the old binary or the new one. */

@@ -18,6 +18,20 @@ public enum SimulatedFault {
     WRONG_SUDO_PASSWORD,
     /** Downloads do not match their checksums. */
     CORRUPT_DOWNLOAD,
+    /** The download of k3s stops just before its end, and continues when the fault is turned off. */
+    DOWNLOAD_STALLS,
+    /** The second node stops accepting an upload just before its end, until the fault is turned off. */
+    UPLOAD_STALLS,
+    /** The second node's file system does not support overlayfs. */
+    NO_OVERLAYFS,
+    /** The disk that holds the second node's k3s data fills up when k3s starts. */
+    K3S_DISK_FULL,
+    /** The second node reaches a server with another CA than the one in its token. */
+    WRONG_CA_HASH,
+    /** The cluster has stored another node password for the second node's name. */
+    NODE_PASSWORD_REJECTED,
+    /** k3s on the second node keeps logging an error that Hearth does not recognize. */
+    UNKNOWN_K3S_ERROR,
     /** The second node takes two minutes longer to join. */
     SLOW_JOIN,
     /** The DNS credential can list and read records but not change them. */
@@ -70,6 +84,13 @@ public enum SimulatedFault {
             case VIP_TAKEN -> Set.of(ProblemCode.PREFLIGHT_VIP_TAKEN, ProblemCode.VIP_TAKEN);
             case WRONG_SUDO_PASSWORD -> Set.of(ProblemCode.SUDO_PASSWORD_WRONG);
             case CORRUPT_DOWNLOAD -> Set.of(ProblemCode.DOWNLOAD_CORRUPT);
+            case DOWNLOAD_STALLS -> Set.of(ProblemCode.DOWNLOAD_STALLED);
+            case UPLOAD_STALLS -> Set.of(ProblemCode.UPLOAD_STALLED);
+            case NO_OVERLAYFS -> Set.of(ProblemCode.K3S_FILE_SYSTEM);
+            case K3S_DISK_FULL -> Set.of(ProblemCode.K3S_DISK_FULL);
+            case WRONG_CA_HASH -> Set.of(ProblemCode.K3S_TOKEN_OF_OTHER_CLUSTER);
+            case NODE_PASSWORD_REJECTED -> Set.of(ProblemCode.K3S_NODE_PASSWORD_REJECTED);
+            case UNKNOWN_K3S_ERROR -> Set.of(ProblemCode.K3S_REPEATING_ERROR);
             case DNS_KEY_READ_ONLY -> Set.of(ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
             case SPLIT_HORIZON -> Set.of(ProblemCode.DNS_SPLIT_HORIZON);
             case KIT_UNWRITABLE -> Set.of(ProblemCode.KIT_UNWRITABLE);

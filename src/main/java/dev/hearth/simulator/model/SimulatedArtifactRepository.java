@@ -159,6 +159,13 @@ public final class SimulatedArtifactRepository implements ArtifactRepository {
         int chunks = isSmall(download) ? 1 : CHUNKS;
         for (int chunk = 1; chunk <= chunks; chunk++) {
             world.sleep(DOWNLOAD_TIME.dividedBy(CHUNKS));
+            if (chunk == CHUNKS) {
+                SimulatedTransferStall.await(
+                        world,
+                        SimulatedFault.DOWNLOAD_STALLS,
+                        transfer,
+                        Problem.blocking(ProblemCode.DOWNLOAD_STALLED, Map.of("url", download.url())));
+            }
             transfer.onProgress(size * chunk / chunks, size);
         }
         byte[] content = content(download);

@@ -18,10 +18,12 @@ import java.util.Optional;
 
 /**
  * The k3s service of one node, as systemd sees it. It starts, contacts the server that it joins, and is restarted every
- * 5 s while that fails (Restart=always and RestartSec=5s in the k3s unit).
+ * 5 s while that fails (Restart=always and RestartSec=5s in the k3s unit). After some errors k3s does not exit, but
+ * retries forever.
  */
 public final class SimulatedK3sService {
     private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(7);
     private static final Duration FAILURE_DELAY = Duration.ofSeconds(2);
     private static final Duration CLUSTER_INIT_TIME = Duration.ofSeconds(8);
     private static final Duration JOIN_TIME = Duration.ofSeconds(11);
@@ -35,6 +37,7 @@ public final class SimulatedK3sService {
     private Phase phase = Phase.STOPPED;
     private Instant since = Instant.MIN;
     private Instant processStart = Instant.MIN;
+    private Instant nextRetry = Instant.MIN;
     private int restarts;
     private boolean enabled;
     /** The flags with which the service was last started. */
@@ -129,7 +132,7 @@ public final class SimulatedK3sService {
      */
     void onRemovedFromEtcd(Instant now) {
         if (isServer() && isRunning()) {
-            log("level=info msg=\"This node has been removed from the cluster\"");
+            log(now, "level=info msg=\"This node has been removed from the cluster\"");
             phase = autoRestart ? Phase.RESTARTING : Phase.STOPPED;
             since = now;
             node.setEtcdData(false);
@@ -236,9 +239,16 @@ public final class SimulatedK3sService {
             node.powerOff();
             return;
         }
+        if (now.isBefore(nextRetry)) {
+            return;
+        }
         Optional<String> error = findStartupError(now);
-        if (error.isPresent()) {
-            log("level=fatal msg=\"" + error.get() + "\"");
+        Optional<String> retried = error.isPresent() ? Optional.empty() : findRetriedError(now);
+        if (retried.isPresent()) {
+            log(now, retried.get());
+            nextRetry = now.plus(RETRY_INTERVAL);
+        } else if (error.isPresent()) {
+            log(now, "level=fatal msg=\"" + error.get() + "\"");
             phase = Phase.RESTARTING;
             since = now;
         } else if (!now.isBefore(since.plus(startupTime(joining)))
@@ -251,9 +261,10 @@ public final class SimulatedK3sService {
         phase = Phase.STARTING;
         since = now;
         processStart = now;
+        nextRetry = Instant.MIN;
         version = SimulatedArtifactRepository.installedK3sVersion(node);
         flags = new SimulatedK3sSettings(node, command).read().orElse(flags);
-        log("level=info msg=\"Starting k3s\"");
+        log(now, "level=info msg=\"Starting k3s\"");
     }
 
     /**
@@ -266,7 +277,7 @@ public final class SimulatedK3sService {
         certificate = certificate.afterStart(isServer(), now);
         SimulatedCluster cluster = world.cluster();
         if (!joined && !cluster.isMember(node) && cluster.exists()) {
-            log("level=info msg=\"a second cluster begins here\"");
+            log(now, "level=info msg=\"a second cluster begins here\"");
             return;
         }
         if (!cluster.exists()) {
@@ -280,10 +291,10 @@ public final class SimulatedK3sService {
             write(K3sPaths.AGENT_TOKEN, cluster.agentToken() + "\n");
             write(K3sPaths.KUBECONFIG, cluster.kubeconfig(node.name(), certificate));
         }
-        log("level=info msg=\"k3s is up and running\"");
+        log(now, "level=info msg=\"k3s is up and running\"");
     }
 
-    /** Returns the k3s error message that explains why the service cannot start, if any (docs/facts.md, Messages). */
+    /** Returns the message with which k3s exits, if it cannot start (docs/facts.md, Messages). */
     private Optional<String> findStartupError(Instant now) {
         Optional<K3sConfig> config = config();
         if (node.file(K3sPaths.BINARY).isEmpty()) {
@@ -301,40 +312,90 @@ public final class SimulatedK3sService {
             return Optional.of(
                     "etcd: the member has been permanently removed from the cluster; data-dir used by this member must be removed");
         }
-        if (!needsToJoin()) {
+        if (hasFault(SimulatedFault.K3S_DISK_FULL)) {
+            return Optional.of("write " + K3sPaths.DATA
+                    + (isServer() ? "/server/db/etcd/member/wal/0.tmp" : "/agent/client-ca.crt")
+                    + ": no space left on device");
+        }
+        if (!isServer() || !needsToJoin()) {
             return Optional.empty();
         }
-        String server = config.get().values().getOrDefault("server", "");
-        if (Ipv4.parse(server.replaceAll("https://|:[0-9]+$", ""))
+        Optional<String> connectionError = findConnectionError(now);
+        if (connectionError.isPresent()) {
+            return connectionError;
+        }
+        if (!cluster.agentToken().endsWith(agentToken())) {
+            return Optional.of(
+                    "failed to validate server configuration: critical configuration value mismatch between servers");
+        }
+        if (cluster.isReplaced(node)) {
+            return Optional.of("ETCD join failed: duplicate node name found, please use a unique name for this node");
+        }
+        return cluster.hasLearner(now)
+                ? Optional.of("etcdserver: too many learner members in cluster")
+                : Optional.empty();
+    }
+
+    /** Returns the journal line of an error after which k3s stays in the "activating" state and retries. */
+    private Optional<String> findRetriedError(Instant now) {
+        Optional<String> connectionError = !isServer() && needsToJoin() ? findConnectionError(now) : Optional.empty();
+        return connectionError
+                .map(error -> "level=error msg=\"Failed to validate connection to cluster at " + setting("server")
+                        + ": " + error + "\"")
+                .or(() -> findAgentConfigError()
+                        .map(error -> "level=info msg=\"Waiting to retrieve agent configuration; server is not ready: "
+                                + error + "\""));
+    }
+
+    /** Returns why the agent, which is also part of every server, cannot load its configuration. */
+    private Optional<String> findAgentConfigError() {
+        if (hasFault(SimulatedFault.NODE_PASSWORD_REJECTED)
+                || (!isServer() && needsToJoin() && world.cluster().isReplaced(node))) {
+            return Optional.of(
+                    "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry");
+        }
+        if (hasFault(SimulatedFault.NO_OVERLAYFS)) {
+            return Optional.of("\\\"overlayfs\\\" snapshotter cannot be enabled for \\\"" + K3sPaths.DATA
+                    + "/agent/containerd\\\": failed to mount overlay: invalid argument");
+        }
+        return hasFault(SimulatedFault.UNKNOWN_K3S_ERROR)
+                ? Optional.of("unable to find interface eth1: no such network interface")
+                : Optional.empty();
+    }
+
+    /** Returns why the node cannot validate the server that it joins. */
+    private Optional<String> findConnectionError(Instant now) {
+        SimulatedCluster cluster = world.cluster();
+        String host = setting("server").replaceAll("https://|:[0-9]+$", "");
+        if (Ipv4.parse(host)
                 .flatMap(address -> cluster.findApiServer(address, now))
                 .isEmpty()) {
-            return Optional.of("failed to get CA certs: Get \\\"" + server
+            return Optional.of("failed to get CA certs: Get \\\"" + setting("server")
                     + "/cacerts\\\": dial tcp: connect: connection refused");
         }
         if (SimulatedRemediation.hasFault(world, node, SimulatedFault.CLOCK_OFF)) {
             return Optional.of(
-                    "failed to get CA certs: x509: certificate has expired or is not yet valid: current time is before the certificate's");
+                    "CA cert validation failed: x509: certificate has expired or is not yet valid: current time is before the certificate's");
         }
-        String token = config.get().values().getOrDefault("token", "");
-        if (isServer() && !cluster.agentToken().endsWith(agentToken())) {
-            return Optional.of(
-                    "failed to validate server configuration: critical configuration value mismatch between servers");
+        if (world.hasFault(SimulatedFault.SAN_MISSING) && !cluster.sans().contains(host)) {
+            return Optional.of("CA cert validation failed: x509: certificate is valid for "
+                    + String.join(", ", cluster.sans()) + ", not " + host);
         }
-        if (!token.equals(cluster.token()) && (isServer() || !token.equals(cluster.agentToken()))) {
-            return Optional.of(
-                    token.startsWith("K10" + cluster.caHash())
-                            ? "token is not valid"
-                            : "token CA hash does not match the Cluster CA certificate hash");
+        String token = setting("token");
+        boolean accepted = token.equals(cluster.token()) || (!isServer() && token.equals(cluster.agentToken()));
+        if (hasFault(SimulatedFault.WRONG_CA_HASH) || (!accepted && !token.startsWith("K10" + cluster.caHash()))) {
+            return Optional.of("token CA hash does not match the Cluster CA certificate hash");
         }
-        if (cluster.isReplaced(node)) {
-            return Optional.of(
-                    isServer()
-                            ? "ETCD join failed: duplicate node name found, please use a unique name for this node"
-                            : "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry");
-        }
-        return isServer() && cluster.hasLearner(now)
-                ? Optional.of("etcdserver: too many learner members in cluster")
-                : Optional.empty();
+        return accepted ? Optional.empty() : Optional.of("token is not valid");
+    }
+
+    private String setting(String key) {
+        return config().map(config -> config.values().getOrDefault(key, "")).orElse("");
+    }
+
+    /** Returns whether a fault of the second node affects this node. */
+    private boolean hasFault(SimulatedFault fault) {
+        return world.hasFault(fault) && node.name().equals("node2");
     }
 
     /** Returns whether the node must contact another server, which the first server and existing members do not. */
@@ -356,17 +417,15 @@ public final class SimulatedK3sService {
         if (!joining) {
             return world.cluster().isMember(node) ? MEMBER_START_TIME : CLUSTER_INIT_TIME;
         }
-        return world.hasFault(SimulatedFault.SLOW_JOIN) && node.name().equals("node2")
-                ? JOIN_TIME.plus(SLOW_JOIN_DELAY)
-                : JOIN_TIME;
+        return hasFault(SimulatedFault.SLOW_JOIN) ? JOIN_TIME.plus(SLOW_JOIN_DELAY) : JOIN_TIME;
     }
 
     private void write(String path, String text) {
         node.write(path, new SimulatedNode.FileContent(Secret.of(text), "0600"));
     }
 
-    private void log(String line) {
-        journal.addLast(line);
+    private void log(Instant now, String line) {
+        journal.addLast(now.getEpochSecond() + ".000000 " + node.name() + " k3s[1]: " + line);
         if (journal.size() > MAX_JOURNAL_LINES) {
             journal.removeFirst();
         }

@@ -60,7 +60,7 @@ public final class SimulatedShell {
             case "start-unit" -> changeUnit(first, () -> node.service().start(now));
             case "restart-unit" -> changeUnit(first, () -> node.service().restart(now));
             case "stop-unit" -> changeUnit(args.getLast(), node.service()::stop);
-            case "read-journal" -> success(journal(first, args.get(1)));
+            case "read-journal" -> success(journal(first, args.get(1), now));
             case "install-k3s" -> install(args.getLast());
             case "neighbour" ->
                 success(Ipv4.parse(first)
@@ -136,10 +136,10 @@ public final class SimulatedShell {
         return success("");
     }
 
-    private String journal(String unit, String lines) {
-        return unit.equals(node.service().unit())
-                ? String.join("\n", node.service().journal(Integer.parseInt(lines))) + "\n"
-                : "-- No entries --\n";
+    private String journal(String unit, String lines, Instant now) {
+        List<String> entries =
+                unit.equals(node.service().unit()) ? node.service().journal(Integer.parseInt(lines)) : List.of();
+        return String.join("\n", entries) + "\nnow=" + now.getEpochSecond() + "\n";
     }
 
     private CommandResult install(String kind) {

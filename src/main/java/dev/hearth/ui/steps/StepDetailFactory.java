@@ -135,21 +135,26 @@ public final class StepDetailFactory {
         return labels.texts().get(state.progress().note().isEmpty() ? "run.wait.working" : "run.wait.progress", values);
     }
 
-    /** Describes the last running step and the number of other running steps. Empty if none is running. */
+    /**
+     * Describes the first stalled step, or else the last running step, and the number of other running steps. Empty if
+     * none is running.
+     */
     public String describeProgress(RunState run, Instant instant) {
         int[] running = run.running();
         if (running.length == 0) {
             return "";
         }
-        int shown = running[running.length - 1];
-        String text = labels.texts()
-                .get(
-                        "run.now",
-                        Map.of(
-                                "step",
-                                labels.stepInLane(plan.info(shown)),
-                                "doing",
-                                activity(plan.info(shown), run.step(shown), instant)));
+        int shown = IntStream.of(running)
+                .filter(ordinal -> run.step(ordinal).currentSuspectedCause().isPresent())
+                .findFirst()
+                .orElse(running[running.length - 1]);
+        String doing = run.step(shown)
+                .currentSuspectedCause()
+                .map(cause ->
+                        labels.stalled(ProblemText.of(cause, labels.texts()).title()))
+                .orElseGet(() -> activity(plan.info(shown), run.step(shown), instant));
+        String text =
+                labels.texts().get("run.now", Map.of("step", labels.stepInLane(plan.info(shown)), "doing", doing));
         return running.length == 1
                 ? text
                 : labels.texts().get("run.now.more", Map.of("now", text, "more", Integer.toString(running.length - 1)));

@@ -304,6 +304,50 @@ class RetryPolicyTest {
     }
 
     @Test
+    void reportsLastingConnectionLossAsStallUntilItEnds() throws Exception {
+        Problem lost = EngineTest.TestProblems.transientProblem();
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> switch (probeCount.incrementAndGet()) {
+                            case 1, 5 -> ProbeResult.needed(LocalizableMessage.verbatim("x"));
+                            case 2, 3, 4 -> {
+                                clock.sleep(Duration.ofSeconds(10));
+                                throw lost.asException();
+                            }
+                            default -> ProbeResult.satisfied(LocalizableMessage.verbatim("back"));
+                        },
+                        context -> {})
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(
+                java.util.Arrays.asList(null, lost, lost, null),
+                pollEvents().stream()
+                        .map(RunEvent.StepVerifying::suspectedCause)
+                        .toList());
+    }
+
+    @Test
+    void reportsApplyThatHungOnDeadConnectionAsStall() throws Exception {
+        Problem lost = EngineTest.TestProblems.transientProblem();
+        run(TestStep.of(
+                "a",
+                context -> applyCount.get() > 1
+                        ? ProbeResult.satisfied(LocalizableMessage.verbatim("x"))
+                        : ProbeResult.needed(LocalizableMessage.verbatim("x")),
+                context -> {
+                    if (applyCount.incrementAndGet() == 1) {
+                        clock.sleep(Duration.ofSeconds(20));
+                        throw lost.asException();
+                    }
+                }));
+        assertEquals(
+                List.of(lost),
+                pollEvents().stream()
+                        .map(RunEvent.StepVerifying::suspectedCause)
+                        .toList());
+    }
+
+    @Test
     void stopsPollingOnPermanentFailure() throws Exception {
         StepState step = run(TestStep.of(
                 "a",

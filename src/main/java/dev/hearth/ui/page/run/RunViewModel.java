@@ -10,6 +10,7 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.Severity;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
@@ -113,7 +114,7 @@ public final class RunViewModel implements PageModel {
         return PageId.RUN;
     }
 
-    /** The reasons why the run failed. */
+    /** The reasons why the run failed or is stalled. */
     @Override
     public ObservableValue<List<Problem>> problems() {
         return problems;
@@ -277,8 +278,8 @@ public final class RunViewModel implements PageModel {
     }
 
     /**
-     * Selects the first failure in any case. Otherwise selects the newest running step, until the user selects one. If
-     * the user has picked a component, only its steps are considered.
+     * Selects the first failure in any case. Otherwise selects a stalled step or the newest running step, until the
+     * user selects one. If the user has picked a component, only its steps are considered.
      */
     private void updateSelection(RunState before, RunState after, Set<Integer> affectedSteps) {
         OptionalInt failed = before.count(StepStatus.FAILED) > 0
@@ -287,10 +288,15 @@ public final class RunViewModel implements PageModel {
                         .mapToInt(ordinal -> ordinal)
                         .filter(ordinal -> after.status(ordinal) == StepStatus.FAILED && isFollowed(ordinal))
                         .findFirst();
+        OptionalInt stalled = IntStream.of(after.running())
+                .filter(ordinal -> after.step(ordinal).currentSuspectedCause().isPresent() && isFollowed(ordinal))
+                .findFirst();
         if (failed.isPresent()) {
             autoSelect = false;
             components.resumeFollowing();
             selected.set(failed.getAsInt());
+        } else if (autoSelect && stalled.isPresent()) {
+            selected.set(stalled.getAsInt());
         } else if (autoSelect) {
             int current = selected.get();
             // A long background step, such as an image pull, must not keep the selection from a later component.
@@ -357,7 +363,17 @@ public final class RunViewModel implements PageModel {
         headline.set(RunOperationTexts.headline(operation(), phase.get(), labels.texts()));
         primaryText.set(RunOperationTexts.primaryButtonText(operation(), phase.get(), labels.texts()));
         mayGoBack.set(!phase.get().isRunning());
-        problems.set(phase.get() == RunPhase.FAILED ? details.problems(run) : List.of());
+        problems.set(phase.get() == RunPhase.FAILED ? details.problems(run) : stallWarnings(run));
+    }
+
+    /** Returns the causes of stalled steps as warnings, because the run may still succeed. */
+    private static List<Problem> stallWarnings(RunState run) {
+        return IntStream.of(run.running())
+                .mapToObj(ordinal -> run.step(ordinal).currentSuspectedCause())
+                .flatMap(Optional::stream)
+                .map(cause -> cause.withSeverity(Severity.SHOULD_FIX))
+                .distinct()
+                .toList();
     }
 
     /** Selects a step at the user's request and ends automatic selection. */
