@@ -3,7 +3,9 @@ package dev.hearth.adapter.ssh;
 
 import com.jcraft.jsch.ChannelExec;
 import com.jcraft.jsch.JSchException;
+import dev.hearth.adapter.ssh.CommandOutputStream.Signal;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.CommandResult;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,54 +13,62 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one command over one SSH channel. It blocks until the command ends or another thread calls {@link #abandon}.
  *
- * <p>The sudo password is sent once, and only when sudo prints Hearth's random prompt. The command's input is sent only
- * after the command has printed its start marker (see {@link CommandMarkers}). The command therefore never reads the
- * password, and sudo never reads the command's input, whether or not sudo prompts.
+ * <p>The script, the sudo password and the command's input share stdin. Each is sent only when a marker shows that its
+ * reader is waiting (see {@link CommandMarkers}). A start-up file therefore never reads the script, the command never
+ * reads the password, and sudo never reads the command's input, whether or not sudo prompts.
  */
 final class CommandChannel {
+    private static final long POLL_MILLIS = 500;
+    private static final int MAX_CLOSE_POLLS = 10;
+
     private final SshSession session;
-    private final BlockingQueue<CommandOutputStream.Signal> signals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
     private final CommandOutputStream out;
-    private final CommandOutputStream err;
+    /** JSch closes stdout at EOF, but stderr only when the channel closes, which is after the exit status. */
+    private final BoundedOutput loginErrors =
+            new BoundedOutput(BoundedOutput.MESSAGE_LIMIT, () -> signals.add(Signal.CLOSED));
+
     private volatile @Nullable ChannelExec channel;
     private volatile boolean abandoned;
 
     CommandChannel(SshSession session, CommandMarkers markers, int outputLimit) {
         this.session = session;
-        this.out = new CommandOutputStream(markers, outputLimit, signal -> {});
-        this.err = new CommandOutputStream(markers, outputLimit, signals::add);
+        this.out = new CommandOutputStream(markers, outputLimit, signals::add);
     }
 
     /**
-     * Runs the command line.
+     * Runs a script from {@link CommandWrapper}.
      *
      * @param password the sudo password, or null if there is none
      * @param onStart called when the command itself has started
      * @throws JSchException if no command was started
      */
     Completion execute(
-            String commandLine, StdinSource input, @Nullable Secret password, Runnable onStart, Duration connectTimeout)
+            String script, StdinSource input, @Nullable Secret password, Runnable onStart, Duration connectTimeout)
             throws JSchException, IOException, InterruptedException {
         ChannelExec opened = (ChannelExec) session.jschSession().openChannel("exec");
         if (opened == null) {
             throw new JSchException("session is down");
         }
         channel = opened;
-        opened.setCommand(commandLine.getBytes(StandardCharsets.UTF_8));
+        opened.setCommand(CommandWrapper.LOGIN_COMMAND);
         opened.setOutputStream(out);
-        opened.setErrStream(err);
+        opened.setErrStream(loginErrors);
         OutputStream stdin = opened.getOutputStream();
         int prompts = 0;
         try {
             opened.connect((int) connectTimeout.toMillis());
-            CommandOutputStream.Signal signal = abandoned ? CommandOutputStream.Signal.ENDED : signals.take();
-            while (signal != CommandOutputStream.Signal.ENDED) {
-                if (signal == CommandOutputStream.Signal.STARTED) {
+            Signal signal = abandoned ? Signal.CLOSED : awaitLoginShell(stdin);
+            for (; signal != Signal.CLOSED && signal != Signal.FINISHED; signal = signals.take()) {
+                if (signal == Signal.READY) {
+                    send(stdin, script.getBytes(StandardCharsets.UTF_8));
+                } else if (signal == Signal.STARTED) {
                     onStart.run();
                     sendInput(opened, stdin, input);
                 } else if (password == null || prompts++ > 0) {
@@ -66,32 +76,62 @@ final class CommandChannel {
                 } else {
                     sendPassword(stdin, password);
                 }
-                signal = signals.take();
+            }
+            if (signal == Signal.FINISHED) {
+                awaitExit(opened);
             }
         } finally {
             opened.disconnect();
         }
-        return new Completion(
-                out.hasStarted() && err.hasStarted(),
-                prompts,
-                opened.getExitStatus(),
-                opened.getExitSignal(),
-                out,
-                err);
+        boolean exited = opened.getExitStatus() >= 0 || opened.getExitSignal() != null;
+        return new Completion(out.result().orElse(null), out.isReady(), out.hasStarted(), exited, prompts, preamble());
+    }
+
+    /**
+     * Waits for the first signal. A start-up file may be waiting for a line of input, so this sends empty lines in the
+     * meantime. /bin/sh ignores those that are left over.
+     */
+    private Signal awaitLoginShell(OutputStream stdin) throws InterruptedException {
+        while (true) {
+            Signal signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            if (signal != null) {
+                return signal;
+            }
+            send(stdin, new byte[] {'\n'});
+        }
+    }
+
+    /**
+     * Waits for the remote shell to exit, because sshd counts it toward MaxSessions until then. The channel itself
+     * stays open if a start-up file has left a background process that holds its output.
+     */
+    private void awaitExit(ChannelExec opened) throws InterruptedException {
+        for (int i = 0; i < MAX_CLOSE_POLLS; i++) {
+            if (signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS) != null || opened.getExitStatus() >= 0) {
+                return;
+            }
+        }
     }
 
     private static void sendPassword(OutputStream stdin, Secret password) {
         byte[] utf8 = password.reveal();
-        byte[] commandLine = Arrays.copyOf(utf8, utf8.length + 1);
-        commandLine[utf8.length] = '\n';
+        byte[] line = Arrays.copyOf(utf8, utf8.length + 1);
+        line[utf8.length] = '\n';
         try {
-            stdin.write(commandLine);
-            stdin.flush();
-        } catch (IOException e) {
-            JschLogAdapter.LOG.debug("cannot send the password: sudo closed its input", e);
+            send(stdin, line);
         } finally {
             Arrays.fill(utf8, (byte) 0);
-            Arrays.fill(commandLine, (byte) 0);
+            Arrays.fill(line, (byte) 0);
+        }
+    }
+
+    /** Ignores a closed input, because the output then explains why its reader has exited. */
+    private static void send(OutputStream stdin, byte[] bytes) {
+        try {
+            stdin.write(bytes);
+            stdin.flush();
+        } catch (IOException e) {
+            JschLogAdapter.LOG.debug("the login shell or sudo closed its input", e);
         }
     }
 
@@ -122,7 +162,17 @@ final class CommandChannel {
 
     /** Returns whether the command itself has started. Before that, any delay is caused by sudo or the login shell. */
     boolean hasStarted() {
-        return err.hasStarted();
+        return out.hasStarted();
+    }
+
+    /** Returns whether the login shell has run its start-up files and Hearth's command. */
+    boolean isReady() {
+        return out.isReady();
+    }
+
+    /** Returns what the login shell or sudo printed instead of starting the command. */
+    String preamble() {
+        return out.isReady() ? out.preamble() : (loginErrors.text().strip() + "\n" + out.preamble()).strip();
     }
 
     /** Detects a channel that closed without notice. JSch can fail to close its streams when a session ends early. */
@@ -137,13 +187,13 @@ final class CommandChannel {
             }
         }
         if (!connected || (current != null && current.isClosed())) {
-            signals.add(CommandOutputStream.Signal.ENDED);
+            signals.add(Signal.CLOSED);
         }
     }
 
     void abandon() {
         abandoned = true;
-        signals.add(CommandOutputStream.Signal.ENDED);
+        signals.add(Signal.CLOSED);
         ChannelExec current = channel;
         if (current != null) {
             // Disconnecting writes to the server and can block, so do it in the background.
@@ -154,22 +204,20 @@ final class CommandChannel {
     /**
      * The state of the channel after it closed.
      *
+     * @param result null unless the command's complete output and exit code arrived
+     * @param ready see {@link CommandChannel#isReady}
      * @param started whether the command itself ran
-     * @param exitStatus the exit status, or -1 if the server sent none
-     * @param signal the name of the terminating signal without the SIG prefix, or null
+     * @param exited whether the server reported an exit status or a signal
+     * @param prompts how often sudo asked for the password
+     * @param preamble see {@link CommandChannel#preamble}
      */
     record Completion(
+            @Nullable CommandResult result,
+            boolean ready,
             boolean started,
+            boolean exited,
             int prompts,
-            int exitStatus,
-            @Nullable String signal,
-            CommandOutputStream out,
-            CommandOutputStream err) {
-        /** Returns what sudo or the login shell printed instead of running the command. */
-        String preamble() {
-            return (err.preamble() + "\n" + out.preamble()).strip();
-        }
-    }
+            String preamble) {}
 
     /** Fails writes to a closed channel. JSch silently drops them, and a 175 MB upload should stop early. */
     private final class Stdin extends OutputStream {

@@ -5,18 +5,27 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * Two random markers, generated for each command so that no other output can contain them by chance.
- *
- * @param started printed on stdout and stderr just before the command itself starts
- * @param prompt the password prompt that sudo is told to print
+ * The markers in the output of one command. They contain a random nonce, so no other output contains them by chance.
  */
-record CommandMarkers(String started, String prompt) {
+record CommandMarkers(String nonce) {
+    /** Printed once the login shell has run its start-up files, when /bin/sh is about to read the script. */
+    static final String READY = "<hearth-ready>";
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     static CommandMarkers generate() {
         byte[] bytes = new byte[12];
         RANDOM.nextBytes(bytes);
-        String nonce = HexFormat.of().formatHex(bytes);
-        return new CommandMarkers("<hearth-started-" + nonce + ">", "<hearth-sudo-" + nonce + ">");
+        return new CommandMarkers(HexFormat.of().formatHex(bytes));
+    }
+
+    /** Returns the password prompt that sudo is told to print. */
+    String prompt() {
+        return "<hearth-sudo-" + nonce + ">";
+    }
+
+    /** Returns the marker that precedes the command's stdout, stderr and exit code, and follows the last of them. */
+    String boundary() {
+        return "<hearth-" + nonce + ">";
     }
 }

@@ -1,45 +1,63 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.ssh;
 
-import java.io.ByteArrayOutputStream;
+import dev.hearth.port.CommandResult;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Captures stdout or stderr of a remote command.
+ * Splits a channel's stdout at the {@link CommandMarkers}:
  *
- * <p>Anything before the start marker is a preamble from sudo or a login script. Anything after it is the command's
- * output, which is kept up to a limit. The rest is read and discarded, or the command would block.
+ * <pre>login output READY sudo output BOUNDARY stdout BOUNDARY stderr BOUNDARY exit code BOUNDARY logout output</pre>
  */
 final class CommandOutputStream extends OutputStream {
-    private static final int PREAMBLE_LIMIT = 16 << 10;
-
     private final CommandMarkers markers;
-    private final int limit;
     private final Consumer<Signal> signals;
-    private final StringBuilder preamble = new StringBuilder();
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final Map<Section, BoundedOutput> sections = new EnumMap<>(Section.class);
+    private Section section = Section.LOGIN;
+    /** Text that may be the beginning of a marker. Latin-1 maps each byte to one character, whatever the encoding. */
     private String pending = "";
-    private boolean started;
-    private long truncatedBytes;
 
-    /** An event that the stream reports to the code running the command. */
+    /** An event for the code that runs the command. */
     enum Signal {
+        /** The shell is waiting for the script. */
+        READY,
+        /** sudo is waiting for the password. */
         PROMPT,
+        /** The command is running and may be sent its input. */
         STARTED,
-        ENDED
+        /** The command's output and exit code have arrived. */
+        FINISHED,
+        /** The channel is closed. */
+        CLOSED
+    }
+
+    private enum Section {
+        LOGIN,
+        SUDO,
+        STDOUT,
+        STDERR,
+        EXIT_CODE,
+        LOGOUT
     }
 
     /**
      * Creates a stream.
      *
-     * @param limit the maximum number of output bytes to keep
+     * @param limit the maximum number of bytes to keep of each of the command's stdout and stderr
      */
     CommandOutputStream(CommandMarkers markers, int limit, Consumer<Signal> signals) {
         this.markers = markers;
-        this.limit = limit;
         this.signals = signals;
+        for (Section each : Section.values()) {
+            boolean ofCommand = each == Section.STDOUT || each == Section.STDERR;
+            sections.put(each, new BoundedOutput(ofCommand ? limit : BoundedOutput.MESSAGE_LIMIT));
+        }
     }
 
     @Override
@@ -49,67 +67,79 @@ final class CommandOutputStream extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
-        if (started) {
-            capture(bytes, offset, length);
-            return;
-        }
-        // Latin-1 maps each byte to one character, whatever the real encoding is.
         pending += new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
-        while (!started) {
-            int prompt = pending.indexOf(markers.prompt());
-            int start = pending.indexOf(markers.started());
-            if (prompt >= 0 && (start < 0 || prompt < start)) {
+        while (section != Section.LOGOUT) {
+            String endMarker = section == Section.LOGIN ? CommandMarkers.READY : markers.boundary();
+            int end = pending.indexOf(endMarker);
+            int prompt = section == Section.SUDO ? pending.indexOf(markers.prompt()) : -1;
+            if (prompt >= 0 && (end < 0 || prompt < end)) {
                 consume(prompt, markers.prompt().length());
                 signals.accept(Signal.PROMPT);
-            } else if (start >= 0) {
-                consume(start, markers.started().length());
-                started = true;
-                byte[] rest = pending.getBytes(StandardCharsets.ISO_8859_1);
-                pending = "";
-                capture(rest, 0, rest.length);
-                signals.accept(Signal.STARTED);
+            } else if (end >= 0) {
+                consume(end, endMarker.length());
+                advance();
             } else {
-                // A marker may be split across writes, so hold back enough trailing characters to contain the beginning
-                // of one.
-                int safeLength =
-                        Math.max(0, pending.length() - markers.started().length());
-                consume(safeLength, 0);
+                // A marker may be split across writes, so hold back enough characters for the longest one.
+                consume(Math.max(0, pending.length() - markers.prompt().length()), 0);
                 return;
             }
         }
+        pending = "";
     }
 
-    private void consume(int preambleLength, int markerLength) {
-        if (preamble.length() < PREAMBLE_LIMIT) {
-            preamble.append(pending, 0, preambleLength);
+    private void consume(int textLength, int markerLength) {
+        byte[] text = pending.substring(0, textLength).getBytes(StandardCharsets.ISO_8859_1);
+        output(section).write(text, 0, text.length);
+        pending = pending.substring(textLength + markerLength);
+    }
+
+    private void advance() {
+        switch (section) {
+            case LOGIN -> enter(Section.SUDO, Signal.READY);
+            case SUDO -> enter(Section.STDOUT, Signal.STARTED);
+            case STDOUT -> section = Section.STDERR;
+            case STDERR -> section = Section.EXIT_CODE;
+            case EXIT_CODE, LOGOUT -> enter(Section.LOGOUT, Signal.FINISHED);
         }
-        pending = pending.substring(preambleLength + markerLength);
     }
 
-    private void capture(byte[] bytes, int offset, int length) {
-        int fits = (int) Math.min(length, (long) limit - output.size());
-        output.write(bytes, offset, fits);
-        truncatedBytes += length - fits;
+    private void enter(Section next, Signal signal) {
+        section = next;
+        signals.accept(signal);
     }
 
-    @Override
-    public void close() {
-        signals.accept(Signal.ENDED);
+    /** Returns whether the login shell has handed over to /bin/sh. */
+    synchronized boolean isReady() {
+        return section != Section.LOGIN;
     }
 
+    /** Returns whether the command itself has started. */
     synchronized boolean hasStarted() {
-        return started;
+        return section != Section.LOGIN && section != Section.SUDO;
     }
 
-    /** Returns the text before the start marker, without sudo prompts. */
+    /** Returns what the login shell or, once that is ready, sudo printed instead of starting the command. */
     synchronized String preamble() {
-        String all = preamble + pending;
-        return new String(all.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8).strip();
+        if (hasStarted()) {
+            return "";
+        }
+        String heldBack = new String(pending.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        return (output(section).text() + heldBack).strip();
     }
 
-    /** Returns the command's output, with a note at the end if it was truncated. */
-    synchronized String text() {
-        String text = output.toString(StandardCharsets.UTF_8);
-        return truncatedBytes == 0 ? text : text + "\n[... " + truncatedBytes + " more bytes]\n";
+    /** Returns the command's result, or empty if its output is incomplete. */
+    synchronized Optional<CommandResult> result() {
+        String exitCode = output(Section.EXIT_CODE).text();
+        if (section != Section.LOGOUT || !exitCode.matches("[0-9]{1,3}")) {
+            return Optional.empty();
+        }
+        return Optional.of(new CommandResult(
+                Integer.parseInt(exitCode),
+                output(Section.STDOUT).text(),
+                output(Section.STDERR).text()));
+    }
+
+    private BoundedOutput output(Section of) {
+        return Objects.requireNonNull(sections.get(of));
     }
 }

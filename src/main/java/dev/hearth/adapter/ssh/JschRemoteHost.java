@@ -127,15 +127,15 @@ final class JschRemoteHost implements RemoteHost {
             SshSession session, RemoteCommand command, StdinSource input, @Nullable Secret password, Runnable onStart)
             throws ProblemException, InterruptedException, CommandNotStartedException {
         CommandMarkers markers = CommandMarkers.generate();
-        String commandLine = CommandWrapper.needsSudo(access(), command.runAsRoot())
-                ? CommandWrapper.sudoCommandLine(command.argv(), markers, command.timeout(), password != null)
-                : CommandWrapper.commandLine(command.argv(), markers, command.timeout());
+        String script = CommandWrapper.needsSudo(access(), command.runAsRoot())
+                ? CommandWrapper.sudoScript(command.argv(), markers, command.timeout(), password != null)
+                : CommandWrapper.script(command.argv(), markers, command.timeout());
         CommandChannel channel = new CommandChannel(session, markers, settings.outputLimit());
         session.beginCommand();
         SharedFuture<CommandChannel.Completion> pending =
                 SharedFuture.start("ssh " + access().destination() + " " + command.name(), () -> {
                     try {
-                        return channel.execute(commandLine, input, password, onStart, settings.connectTimeout());
+                        return channel.execute(script, input, password, onStart, settings.connectTimeout());
                     } catch (JSchException e) {
                         throw new CommandNotStartedException(e, channel.wasRefused());
                     } catch (IOException e) {
@@ -167,7 +167,7 @@ final class JschRemoteHost implements RemoteHost {
                         if (!channel.hasStarted()) {
                             connection.retire(session);
                         }
-                        throw new ProblemException(timeoutProblem(command), e);
+                        throw new ProblemException(timeoutProblem(command, channel), e);
                     }
                 }
             }
@@ -192,37 +192,42 @@ final class JschRemoteHost implements RemoteHost {
         channel.checkForClose();
     }
 
-    private Problem timeoutProblem(RemoteCommand command) {
+    private Problem timeoutProblem(RemoteCommand command, CommandChannel channel) {
         Duration timeout = command.timeout();
-        return Problem.blocking(
-                ProblemCode.COMMAND_TIMEOUT,
-                Map.of(
-                        "host",
-                        access().host(),
-                        "command",
-                        command.name(),
-                        "seconds",
-                        Long.toString(timeout.toSeconds())));
+        Problem problem = Problem.blocking(
+                        ProblemCode.COMMAND_TIMEOUT,
+                        Map.of(
+                                "host",
+                                access().host(),
+                                "command",
+                                command.name(),
+                                "seconds",
+                                Long.toString(timeout.toSeconds())))
+                .withDetail(channel.preamble());
+        return channel.isReady() ? problem : problem.withArg("code", "login");
     }
 
     private CommandResult toResult(
             CommandChannel.Completion completion, RemoteCommand command, boolean sudo, boolean hadPassword)
             throws ProblemException {
-        int code = ShellExitCode.of(completion.exitStatus(), completion.signal());
-        if (completion.started() && code >= 0) {
-            return new CommandResult(
-                    code, completion.out().text(), completion.err().text());
+        CommandResult result = completion.result();
+        if (result != null) {
+            return result;
         }
-        if (completion.started() || (code < 0 && completion.prompts() < 2)) {
+        if (completion.started() || (!completion.exited() && completion.prompts() < 2)) {
             throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access().host()))
-                    .withDetail(command.name() + ": no exit status")
+                    .withDetail(command.name() + (completion.exited() ? ": incomplete output" : ": no exit status"))
                     .withRetry(RetryHint.SOON)
                     .asException();
         }
-        if (sudo) {
-            throw SudoErrorMapper.toProblem(access(), completion, hadPassword).asException();
+        if (sudo && completion.ready()) {
+            throw SudoErrorMapper.toProblem(access(), completion.preamble(), completion.prompts(), hadPassword)
+                    .asException();
         }
-        throw Problem.blocking(ProblemCode.SSH_NO_SHELL, Map.of("host", access().host(), "user", access().user()))
+        ProblemCode code = ExpiredPassword.isReportedIn(completion.preamble())
+                ? ProblemCode.SSH_PASSWORD_EXPIRED
+                : ProblemCode.SSH_NO_SHELL;
+        throw Problem.blocking(code, Map.of("host", access().host(), "user", access().user()))
                 .withDetail(completion.preamble())
                 .asException();
     }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Connects to hosts over SSH with JSch. Each host has one shared session, which is opened on demand, kept alive, and
@@ -34,12 +35,22 @@ public final class JschRemoteHosts implements RemoteHosts {
      * @param knownHostsFile Hearth's own known_hosts file, created when the first key is pinned
      */
     public JschRemoteHosts(SecretStore secrets, Path knownHostsFile) {
-        this(secrets, knownHostsFile, SshSettings.defaults(), SshAgentLocator.forWorkstation());
+        this(
+                secrets,
+                knownHostsFile,
+                SshSettings.defaults(),
+                SshAgentLocator.forWorkstation(),
+                new OpenSshEnvironment(Path.of(System.getProperty("user.home")))::configuredCertificates);
     }
 
-    JschRemoteHosts(SecretStore secrets, Path knownHostsFile, SshSettings settings, SshAgentLocator agentLocator) {
+    JschRemoteHosts(
+            SecretStore secrets,
+            Path knownHostsFile,
+            SshSettings settings,
+            SshAgentLocator agentLocator,
+            Supplier<List<Path>> configuredCertificates) {
         this.hostKeys = new KnownHosts(knownHostsFile);
-        this.credentialsProvider = new SshCredentialsProvider(secrets, agentLocator);
+        this.credentialsProvider = new SshCredentialsProvider(secrets, agentLocator, configuredCertificates);
         this.connector = new SshConnector(credentialsProvider, hostKeys, settings, this::connectionFor);
     }
 

@@ -75,6 +75,20 @@ public final class OpenSshEnvironment implements LocalSshSettings {
         }
     }
 
+    /** Returns the certificate files that the configuration names for any host. */
+    List<Path> configuredCertificates() {
+        try {
+            return SshConfig.parse(readText(folder.resolve("config")), new LocalEnvironment())
+                    .certificateFiles()
+                    .stream()
+                    .map(this::resolvePath)
+                    .toList();
+        } catch (IOException | InvalidPathException e) {
+            JschLogAdapter.LOG.debug("no SSH certificate is configured", e);
+            return List.of();
+        }
+    }
+
     @Override
     public Optional<List<AgentKey>> agentKeys() {
         return agentLocator.findRunning().map(OpenSshEnvironment::listKeys);

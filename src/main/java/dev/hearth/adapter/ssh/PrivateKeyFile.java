@@ -84,6 +84,11 @@ final class PrivateKeyFile {
         }
     }
 
+    /** Returns where ssh looks for the certificate of a private or public key file. */
+    static Path certificateOf(String path) {
+        return expandHome(path.replaceFirst("\\.pub$", "") + "-cert.pub");
+    }
+
     private static Path expandHome(String path) {
         return path.startsWith("~/") ? Path.of(System.getProperty("user.home"), path.substring(2)) : Path.of(path);
     }

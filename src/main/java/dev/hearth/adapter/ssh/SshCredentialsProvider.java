@@ -13,25 +13,39 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.SecretStore;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Resolves the user's login method to credentials. Anything missing is reported before connecting. */
 final class SshCredentialsProvider {
     private final SecretStore secrets;
     private final SshAgentLocator agentLocator;
+    private final Supplier<List<Path>> configuredCertificates;
 
-    SshCredentialsProvider(SecretStore secrets, SshAgentLocator agentLocator) {
+    /**
+     * Creates a provider.
+     *
+     * @param configuredCertificates returns the files that CertificateFile names in the user's ssh_config
+     */
+    SshCredentialsProvider(
+            SecretStore secrets, SshAgentLocator agentLocator, Supplier<List<Path>> configuredCertificates) {
+        this.configuredCertificates = configuredCertificates;
         this.secrets = secrets;
         this.agentLocator = agentLocator;
     }
 
     SshCredentials credentialsFor(SshAccess access) throws ProblemException {
         return switch (access.login()) {
-            case SshAccess.Login.KeyFile key -> new SshCredentials.Keys(loadDecrypted(key), false);
-            case SshAccess.Login.Agent() -> new SshCredentials.Keys(agentIdentities(), true);
+            case SshAccess.Login.KeyFile key ->
+                new SshCredentials.Keys(withCertificates(loadDecrypted(key), certificateFiles(key)), false);
+            case SshAccess.Login.Agent() ->
+                new SshCredentials.Keys(withCertificates(agentIdentities(), configuredCertificates.get()), true);
             case SshAccess.Login.Password ignored ->
                 new SshCredentials.Password(findPassword(access)
                         .orElseThrow(() -> Problem.blocking(
@@ -39,6 +53,38 @@ final class SshCredentialsProvider {
                                         Map.of("host", access.host(), "user", access.user()))
                                 .asException()));
         };
+    }
+
+    private List<Path> certificateFiles(SshAccess.Login.KeyFile key) {
+        List<Path> files = new ArrayList<>(configuredCertificates.get());
+        files.addFirst(PrivateKeyFile.certificateOf(key.path()));
+        return files;
+    }
+
+    /** Returns the keys, each followed by those of the certificates that were issued for it. */
+    private static IdentityRepository withCertificates(IdentityRepository keys, List<Path> certificateFiles) {
+        List<Identity> identities = new ArrayList<>();
+        boolean certified = false;
+        for (Identity key : keys.getIdentities()) {
+            identities.add(key);
+            for (Path file : certificateFiles) {
+                Optional<Identity> certificate = CertificateIdentity.load(file, key);
+                certificate.ifPresent(identities::add);
+                certified = certified || certificate.isPresent();
+            }
+        }
+        if (!certified) {
+            return keys;
+        }
+        JSch jsch = new JSch();
+        try {
+            for (Identity identity : identities) {
+                jsch.addIdentity(identity, null);
+            }
+        } catch (JSchException e) {
+            throw new IllegalStateException("JSch only rejects an identity for a wrong passphrase", e);
+        }
+        return jsch.getIdentityRepository();
     }
 
     /** Returns the login password, if the login uses one and it has been entered. */

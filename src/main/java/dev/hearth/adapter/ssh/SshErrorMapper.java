@@ -49,12 +49,12 @@ final class SshErrorMapper {
      *
      * @param credentials null if no login was attempted
      */
-    ProblemException translate(Exception e, @Nullable SshCredentials credentials) {
-        Problem problem = toProblem(e, credentials);
+    ProblemException translate(Exception e, @Nullable SshCredentials credentials, LoginPrompts prompts) {
+        Problem problem = toProblem(e, credentials, prompts);
         return new ProblemException(problem.detail().isEmpty() ? problem.withDetail(rootMessage(e)) : problem, e);
     }
 
-    private Problem toProblem(Exception e, @Nullable SshCredentials credentials) {
+    private Problem toProblem(Exception e, @Nullable SshCredentials credentials, LoginPrompts prompts) {
         if (e instanceof JSchUnknownHostKeyException || e instanceof JSchChangedHostKeyException) {
             return hostKeyProblem();
         }
@@ -75,7 +75,11 @@ final class SshErrorMapper {
                             "offered",
                             negotiationFailure.getServerProposal()));
         }
-        return authenticationProblem(e, credentials);
+        Problem problem = prompts.isPasswordExpired()
+                ? Problem.blocking(
+                        ProblemCode.SSH_PASSWORD_EXPIRED, Map.of("host", access.host(), "user", access.user()))
+                : authenticationProblem(e, credentials);
+        return problem.withDetail((prompts.messages() + "\n" + rootMessage(e)).strip());
     }
 
     private Problem hostKeyProblem() {
@@ -120,8 +124,13 @@ final class SshErrorMapper {
 
     private Problem bannerProblem() {
         String banner = transport.banner();
-        if (TEMPORARY_REFUSAL.matcher(banner).find() || (banner.isEmpty() && transport.isClosedByPeer())) {
-            return connectionLost().withDetail(banner.isEmpty() ? "closed before a greeting" : banner);
+        if (TEMPORARY_REFUSAL.matcher(banner).find()) {
+            return Problem.blocking(ProblemCode.SSH_THROTTLED, Map.of("host", access.host()))
+                    .withDetail(banner)
+                    .withRetry(RetryHint.SOON);
+        }
+        if (banner.isEmpty() && transport.isClosedByPeer()) {
+            return closedDuringLogin().withDetail("closed before the SSH banner");
         }
         return Problem.blocking(
                 ProblemCode.SSH_NOT_SSH,
@@ -140,7 +149,7 @@ final class SshErrorMapper {
         boolean tooMany =
                 e instanceof JSchSessionDisconnectException && message.contains("Too many authentication failures");
         if (credentials == null || (!tooMany && (transport.isClosedByPeer() || !offered.find()))) {
-            return connectionLost();
+            return interruptedLoginProblem(e);
         }
         Map<String, String> args = Map.of("host", access.host(), "user", access.user());
         if (credentials instanceof SshCredentials.Keys keys && keys.fromAgent() && tooMany) {
@@ -154,6 +163,20 @@ final class SshErrorMapper {
                 .withArg("offered", tooMany ? "-" : offered.group(1));
     }
 
+    private Problem interruptedLoginProblem(Exception e) {
+        if (transport.isClosedByPeer()) {
+            return closedDuringLogin();
+        }
+        return rootCause(e) instanceof IOException
+                ? connectionLost()
+                : Problem.blocking(ProblemCode.SSH_FAILED, Map.of("host", access.host()))
+                        .withRetry(RetryHint.SOON);
+    }
+
+    private Problem closedDuringLogin() {
+        return connectionLost().withArg("code", "login");
+    }
+
     private Problem connectionLost() {
         return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
                 .withRetry(RetryHint.SOON);
@@ -161,11 +184,13 @@ final class SshErrorMapper {
 
     /** Returns the root cause's message, because JSch wraps some exceptions several times. */
     private static String rootMessage(Exception e) {
-        Throwable innermost = e;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = rootCause(e);
         boolean io = innermost instanceof IOException && !(innermost instanceof SocketTimeoutException);
         return io ? innermost.toString() : String.valueOf(innermost.getMessage());
+    }
+
+    private static Throwable rootCause(Throwable e) {
+        Throwable cause = e.getCause();
+        return cause == null ? e : rootCause(cause);
     }
 }

@@ -30,19 +30,33 @@ final class SshHandshake {
 
     Session logIn(SshCredentials credentials) throws ProblemException {
         HostKeyVerifier verifier = new HostKeyVerifier(pinnedKeys, false);
+        LoginPrompts prompts =
+                new LoginPrompts(credentials instanceof SshCredentials.Password password ? password.secret() : null);
         try {
             Session session = newSession(verifier);
             session.setConfig("PreferredAuthentications", credentials.methods());
             credentials.applyTo(session);
+            session.setUserInfo(prompts);
             session.connect((int) settings.connectTimeout().toMillis());
-            transport.markEstablished();
-            session.setServerAliveInterval((int) settings.keepAliveInterval().toMillis());
-            session.setServerAliveCountMax(settings.keepAliveMisses());
+            transport.markEstablished(settings.keepAliveMisses(), () -> sendKeepAlive(session));
+            session.setServerAliveCountMax(0);
+            session.setTimeout((int) settings.keepAliveInterval().toMillis());
             return session;
         } catch (JSchException | RuntimeException e) {
             transport.abort();
-            throw new SshErrorMapper(access, transport, verifier).translate(e, credentials);
+            throw new SshErrorMapper(access, transport, verifier).translate(e, credentials, prompts);
         }
+    }
+
+    /** Sends in the background, because the write blocks during a key exchange or behind another write. */
+    private static void sendKeepAlive(Session session) {
+        Thread.ofVirtual().start(() -> {
+            try {
+                session.sendKeepAliveMsg();
+            } catch (Exception e) {
+                JschLogAdapter.LOG.debug("cannot send a keep-alive", e);
+            }
+        });
     }
 
     /** Returns the host key that the server presents, without logging in. */
@@ -57,7 +71,7 @@ final class SshHandshake {
         } catch (JSchException e) {
             SshPublicKey presentedKey = verifier.presentedKey().orElse(null);
             if (presentedKey == null) {
-                throw new SshErrorMapper(access, transport, verifier).translate(e, null);
+                throw new SshErrorMapper(access, transport, verifier).translate(e, null, new LoginPrompts(null));
             }
             return new SshHostKey(
                     presentedKey.type(),

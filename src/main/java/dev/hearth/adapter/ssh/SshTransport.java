@@ -26,6 +26,8 @@ final class SshTransport implements SocketFactory {
 
     private final SocketDialer dialer;
     private volatile boolean established;
+    private volatile int allowedMisses;
+    private volatile Runnable sendKeepAlive = () -> {};
     /** The remaining time budget for waiting on the server before the session is established. */
     private long handshakeNanosLeft;
 
@@ -69,8 +71,17 @@ final class SshTransport implements SocketFactory {
         return new MonitoredOutput(target.getOutputStream());
     }
 
-    /** Marks the session as established. From then on, keep-alives detect failures. */
-    void markEstablished() {
+    /**
+     * Marks the session as established. From then on, a read that times out sends a keep-alive and continues.
+     *
+     * <p>JSch can do this itself, but it then discards the part of a packet that it has already read. One pause in the
+     * middle of a packet would end the session.
+     *
+     * @param allowedMisses the number of unanswered keep-alives after which a read fails
+     */
+    void markEstablished(int allowedMisses, Runnable sendKeepAlive) {
+        this.allowedMisses = allowedMisses;
+        this.sendKeepAlive = sendKeepAlive;
         established = true;
     }
 
@@ -136,7 +147,7 @@ final class SshTransport implements SocketFactory {
             int count;
             long startNanos = System.nanoTime();
             try {
-                count = super.read(buffer, offset, length);
+                count = readWithKeepAlives(buffer, offset, length);
             } catch (SocketTimeoutException e) {
                 throw e;
             } catch (IOException e) {
@@ -153,6 +164,19 @@ final class SshTransport implements SocketFactory {
                 }
             }
             return count;
+        }
+
+        private int readWithKeepAlives(byte[] buffer, int offset, int length) throws IOException {
+            for (int misses = 0; ; misses++) {
+                try {
+                    return super.read(buffer, offset, length);
+                } catch (SocketTimeoutException e) {
+                    if (misses >= allowedMisses) {
+                        throw e;
+                    }
+                    sendKeepAlive.run();
+                }
+            }
         }
     }
 

@@ -118,8 +118,11 @@ public enum ProblemCode {
     SSH_CHANNEL_REFUSED,
     SSH_NO_SHELL,
     SSH_PASSWORD_MISSING,
+    SSH_PASSWORD_EXPIRED,
     /** Arguments: {@code host}. */
     SSH_CONNECTION_LOST,
+    SSH_THROTTLED,
+    SSH_FAILED,
     /** Arguments: {@code host}, {@code command}, {@code seconds} (the timeout). */
     COMMAND_TIMEOUT,
     /** Arguments: {@code host}, {@code command}, {@code code} (the exit code). */
@@ -130,6 +133,7 @@ public enum ProblemCode {
     SUDO_NOT_ALLOWED,
     SUDO_NEEDS_TERMINAL,
     SUDO_MISSING,
+    SUDO_FAILED,
     /** Arguments: {@code host}, {@code path} (of the uploaded file). */
     UPLOAD_CORRUPT,
     /** Arguments: {@code path} (of the local file). */

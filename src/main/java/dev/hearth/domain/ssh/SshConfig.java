@@ -96,6 +96,20 @@ public final class SshConfig {
                         : tokens.expandPath(text));
     }
 
+    /**
+     * Returns the paths of all CertificateFile lines. A certificate is only usable with its own key, so the caller
+     * selects by key instead of by host.
+     */
+    public List<String> certificateFiles() {
+        return Stream.concat(Stream.of(""), aliases.stream())
+                .map(alias -> new SshTokenExpander(resolveEndpoint(alias), "", localSystem))
+                .flatMap(tokens -> settings.stream()
+                        .filter(setting -> setting.keyword().equals("certificatefile"))
+                        .flatMap(setting -> tokens.expandPath(setting.value()).stream()))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the connection settings for an alias. */
     SshHost resolve(String alias) {
         SshHost endpoint = resolveEndpoint(alias);

@@ -29,16 +29,10 @@ abstract class AbstractSshTest {
     static final SecretRef PASSPHRASE = SecretRef.keyPassphrase("node1");
     static final SshAccess.Login BY_PASSWORD = new SshAccess.Login.Password(PASSWORD);
 
-    /** Like {@link SshSettings#defaults}, but with short timeouts. */
-    static final SshSettings FAST_SETTINGS = new SshSettings(
-            Duration.ofSeconds(5),
-            Duration.ofSeconds(10),
-            Duration.ofMillis(300),
-            2,
-            8,
-            8,
-            2 << 20,
-            Duration.ofSeconds(60));
+    /** Sends keep-alives often, but tolerates a server that stalls for 30 s on a loaded machine. */
+    static final SshSettings FAST_SETTINGS = settings(100);
+    /** Gives up on a silent server within a second. Only for tests that expect a lost connection. */
+    static final SshSettings IMPATIENT_SETTINGS = settings(2);
 
     @TempDir
     Path folder;
@@ -60,12 +54,29 @@ abstract class AbstractSshTest {
         }
     }
 
+    private static SshSettings settings(int keepAliveMisses) {
+        return new SshSettings(
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(10),
+                Duration.ofMillis(300),
+                keepAliveMisses,
+                8,
+                8,
+                2 << 20,
+                Duration.ofSeconds(60));
+    }
+
     JschRemoteHosts newClient(SshSettings settings) {
         return newClient(settings, Optional::empty);
     }
 
     JschRemoteHosts newClient(SshSettings settings, SshAgentLocator agentLocator) {
-        return closeAfterTest(new JschRemoteHosts(secrets, folder.resolve("known_hosts"), settings, agentLocator));
+        return closeAfterTest(new JschRemoteHosts(
+                secrets,
+                folder.resolve("known_hosts"),
+                settings,
+                agentLocator,
+                new OpenSshEnvironment(folder, agentLocator)::configuredCertificates));
     }
 
     <T extends AutoCloseable> T closeAfterTest(T resource) {

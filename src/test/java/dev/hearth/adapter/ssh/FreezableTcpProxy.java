@@ -11,6 +11,8 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A TCP proxy that can be frozen, after which it forwards nothing but keeps its connections open. */
@@ -20,6 +22,8 @@ final class FreezableTcpProxy implements AutoCloseable {
     private final int targetPort;
     private final CountDownLatch unfrozen = new CountDownLatch(1);
     private volatile long freezeAfter = Long.MAX_VALUE;
+    private final AtomicBoolean splitResponse = new AtomicBoolean();
+    private final Semaphore clientWrites = new Semaphore(0);
     final AtomicLong sentBytes = new AtomicLong();
     final AtomicLong connections = new AtomicLong();
 
@@ -39,6 +43,11 @@ final class FreezableTcpProxy implements AutoCloseable {
     /** Freezes the proxy once this many bytes have been sent to the server. */
     void freezeAfter(long bytes) {
         freezeAfter = bytes;
+    }
+
+    /** Forwards half of the next large response, and the rest only after the client has sent two keep-alives. */
+    void splitNextLargeResponseUntilClientSends() {
+        splitResponse.set(true);
     }
 
     private void accept() {
@@ -67,7 +76,16 @@ final class FreezableTcpProxy implements AutoCloseable {
                     unfrozen.await();
                 }
                 count.addAndGet(read);
-                out.write(bytes, 0, read);
+                int head = 0;
+                if (from.getLocalPort() == port()) {
+                    clientWrites.release();
+                } else if (read > 2000 && splitResponse.getAndSet(false)) {
+                    head = read / 2;
+                    out.write(bytes, 0, head);
+                    clientWrites.drainPermits();
+                    clientWrites.acquire(2);
+                }
+                out.write(bytes, head, read - head);
             }
         } catch (IOException e) {
             // One side has disconnected, so close the other too.

@@ -108,6 +108,7 @@ class JumpHostIT extends AbstractSshTest {
 
     @Test
     void detectsUnresponsiveNodeBehindHealthyJumpHost() throws Exception {
+        ssh = newClient(IMPATIENT_SETTINGS);
         ssh.pin(jumpAccess, ssh.fetchHostKey(jumpAccess));
         FreezableTcpProxy relay = closeAfterTest(new FreezableTcpProxy(node.server.getPort()));
         RemoteHost host = pinAndConnect(accessThroughJumpHost(relay.port()));

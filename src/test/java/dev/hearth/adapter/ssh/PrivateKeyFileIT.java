@@ -77,7 +77,7 @@ class PrivateKeyFileIT {
     private Path folder;
 
     private final SshCredentialsProvider credentialsProvider =
-            new SshCredentialsProvider(new EmptySecretStore(), Optional::empty);
+            new SshCredentialsProvider(new EmptySecretStore(), Optional::empty, java.util.List::of);
 
     private Path writeKeyFile(String text) throws IOException {
         return Files.writeString(folder.resolve("key"), text);

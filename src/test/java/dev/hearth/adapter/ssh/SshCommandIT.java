@@ -75,17 +75,6 @@ class SshCommandIT extends AbstractSshTest {
     }
 
     @Test
-    void excludesLoginScriptOutput() throws Exception {
-        EmbeddedSshServer machine = closeAfterTest(new EmbeddedSshServer(folder.resolve("chatty")));
-        machine.server.setCommandFactory((channel, line) ->
-                new LocalShellCommand("echo Welcome; echo 'disk is 91% full' >&2; " + line, java.util.Map.of()));
-        machine.start();
-        assertEquals(
-                new CommandResult(0, "out\n", "err\n"),
-                pinAndConnect(machine).run(RemoteCommand.script("both", "echo out; echo err >&2")));
-    }
-
-    @Test
     void reportsUserWithoutShell() throws Exception {
         EmbeddedSshServer machine = closeAfterTest(new EmbeddedSshServer(folder.resolve("shut")));
         machine.server.setCommandFactory((channel, line) ->
@@ -130,6 +119,7 @@ class SshCommandIT extends AbstractSshTest {
     void detectsUnresponsiveHost() throws Exception {
         EmbeddedSshServer machine = startServer();
         FreezableTcpProxy relay = closeAfterTest(new FreezableTcpProxy(machine.server.getPort()));
+        ssh = newClient(IMPATIENT_SETTINGS);
         RemoteHost host = pinAndConnect(accessThrough(relay));
         CompletableFuture<Problem> outcome = runInBackground(host, RemoteCommand.script("long", "exec sleep 20"));
         machine.commandsStarted.acquire();
@@ -143,6 +133,7 @@ class SshCommandIT extends AbstractSshTest {
     void detectsUnresponsiveHostDuringLargeWrite() throws Exception {
         EmbeddedSshServer machine = startServer();
         FreezableTcpProxy relay = closeAfterTest(new FreezableTcpProxy(machine.server.getPort()));
+        ssh = newClient(IMPATIENT_SETTINGS);
         RemoteHost host = pinAndConnect(accessThrough(relay));
         relay.freezeAfter(300_000);
         CompletableFuture<Problem> outcome =
@@ -153,6 +144,31 @@ class SshCommandIT extends AbstractSshTest {
     }
 
     @Test
+    void survivesPauseInTheMiddleOfPacket() throws Exception {
+        EmbeddedSshServer machine = startServer();
+        FreezableTcpProxy relay = closeAfterTest(new FreezableTcpProxy(machine.server.getPort()));
+        RemoteHost host = pinAndConnect(accessThrough(relay));
+        relay.splitNextLargeResponseUntilClientSends();
+        assertEquals(
+                new CommandResult(0, "y\n".repeat(50_000), ""),
+                host.run(RemoteCommand.script("much", "yes 2>/dev/null | head -c 100000")));
+    }
+
+    @Test
+    void failsWhenOutputIsIncompleteAlthoughSessionExitsWithZero() throws Exception {
+        EmbeddedSshServer machine = startServer();
+        machine.server.setCommandFactory(
+                (channel, line) -> new LocalShellCommand("(" + line + ") | dd bs=1 count=200", java.util.Map.of()));
+        RemoteHost host = pinAndConnect(machine);
+        assertEquals(
+                "much: incomplete output",
+                assertProblem(
+                                ProblemCode.SSH_CONNECTION_LOST,
+                                () -> host.run(RemoteCommand.script("much", "yes | head -c 1000")))
+                        .detail());
+    }
+
+    @Test
     void enforcesTimeoutLocallyAndOnHost() throws Exception {
         EmbeddedSshServer machine = startServer();
         RemoteHost host = pinAndConnect(machine);
@@ -160,8 +176,9 @@ class SshCommandIT extends AbstractSshTest {
                 ProblemCode.COMMAND_TIMEOUT,
                 () -> host.run(RemoteCommand.script("slow", "exec sleep 20").withTimeout(Duration.ofSeconds(2))));
         assertEquals("slow", timeout.args().get("command"));
-        assertTrue(machine.commandLines.getLast().contains("timeout -k 10"), machine.commandLines::toString);
-        assertEquals(0, host.run(RemoteCommand.of("true", "true")).exitCode());
+        machine.installProgram("timeout", "echo \"$@\" >&2");
+        assertEquals(
+                "-k 10 65 true\n", host.run(RemoteCommand.of("true", "true")).stderr());
     }
 
     @Test
@@ -243,14 +260,6 @@ class SshCommandIT extends AbstractSshTest {
                 RetryHint.SOON,
                 assertProblem(ProblemCode.SSH_CHANNEL_REFUSED, () -> host.run(RemoteCommand.of("true", "true")))
                         .retry());
-    }
-
-    @Test
-    void mapsSignalsToShellExitCodes() {
-        assertEquals(143, ShellExitCode.of(-1, "TERM"));
-        assertEquals(137, ShellExitCode.of(-1, "KILL"));
-        assertEquals(-1, ShellExitCode.of(-1, null));
-        assertEquals(0, ShellExitCode.of(0, null));
     }
 
     private static SshAccess accessThrough(FreezableTcpProxy relay) {

@@ -90,10 +90,13 @@ class SshConnectionIT extends AbstractSshTest {
     @Test
     void reportsBusyServerAsRetryable() throws Exception {
         Problem busy = assertProblem(
-                ProblemCode.SSH_CONNECTION_LOST,
+                ProblemCode.SSH_THROTTLED,
                 () -> ssh.connect(accessTo("127.0.0.1", startServerSending("Exceeded MaxStartups\r\n", true))));
         assertEquals("Exceeded MaxStartups", busy.detail());
         assertEquals(RetryHint.SOON, busy.retry());
+        assertProblem(
+                ProblemCode.SSH_THROTTLED,
+                () -> ssh.connect(accessTo("127.0.0.1", startServerSending("Not allowed at this time\r\n", true))));
         assertProblem(
                 ProblemCode.SSH_CONNECTION_LOST,
                 () -> ssh.connect(accessTo("127.0.0.1", startServerSending("", true))));

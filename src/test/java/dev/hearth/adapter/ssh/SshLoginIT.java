@@ -11,6 +11,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.RemoteCommand;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -22,10 +24,12 @@ import java.util.Optional;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.config.keys.u2f.SkED25519PublicKey;
 import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.server.auth.WelcomeBannerPhase;
 import org.apache.sshd.server.auth.keyboard.InteractiveChallenge;
 import org.apache.sshd.server.auth.keyboard.KeyboardInteractiveAuthenticator;
 import org.apache.sshd.server.auth.keyboard.UserAuthKeyboardInteractiveFactory;
 import org.apache.sshd.server.auth.password.PasswordAuthenticator;
+import org.apache.sshd.server.auth.password.PasswordChangeRequiredException;
 import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.session.ServerSession;
 import org.junit.jupiter.api.Test;
@@ -68,6 +72,42 @@ class SshLoginIT extends AbstractSshTest {
             ssh.close();
             ssh = newClient(FAST_SETTINGS);
         }
+    }
+
+    @Test
+    void reportsExpiredPassword() throws Exception {
+        EmbeddedSshServer machine = startServer();
+        machine.server.setPasswordAuthenticator((user, password, session) -> {
+            throw new PasswordChangeRequiredException("Too old", "Choose a new one", "en");
+        });
+        assertProblem(ProblemCode.SSH_PASSWORD_EXPIRED, () -> pinAndConnect(machine));
+    }
+
+    @Test
+    void showsBannerOfRefusedLoginWithoutInterpretingIt() throws Exception {
+        EmbeddedSshServer machine = startServer();
+        CoreModuleProperties.WELCOME_BANNER.set(machine.server, "Call us if your password has expired");
+        CoreModuleProperties.WELCOME_BANNER_PHASE.set(machine.server, WelcomeBannerPhase.FIRST_REQUEST);
+        secrets.put(PASSWORD, Secret.of("wrong"));
+        Problem refused = assertProblem(ProblemCode.SSH_AUTH_FAILED, () -> pinAndConnect(machine));
+        assertEquals(
+                "Call us if your password has expired",
+                refused.detail().lines().findFirst().orElseThrow());
+    }
+
+    @Test
+    void showsUnrecognizedDisconnectRaw() throws Exception {
+        EmbeddedSshServer machine = startServer();
+        machine.server.setPasswordAuthenticator((user, password, session) -> {
+            try {
+                session.disconnect(11, "Outside login hours");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return false;
+        });
+        Problem failed = assertProblem(ProblemCode.SSH_FAILED, () -> pinAndConnect(machine));
+        assertTrue(failed.detail().contains("Outside login hours"), failed::detail);
     }
 
     /** A periodic health check that retried a rejected password would lock the account. */

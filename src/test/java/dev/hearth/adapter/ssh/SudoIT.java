@@ -2,7 +2,6 @@
 package dev.hearth.adapter.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.problem.Problem;
@@ -198,13 +197,31 @@ class SudoIT extends AbstractSshTest {
         assertProblem(ProblemCode.SUDO_MISSING, () -> host.run(ECHO_INPUT));
     }
 
+    /** The env of Rust coreutils 0.0.30 takes sudo's -S as its own option. */
+    @Test
+    void doesNotRunSudoThroughEnv() throws Exception {
+        setSudoRule("ask");
+        machine.installProgram("env", "exit 125");
+        assertEquals(ECHO_RESULT, host.run(ECHO_INPUT));
+    }
+
+    @Test
+    void ignoresLoginBannerWhenDiagnosingSudo() throws Exception {
+        machine.installProgram("sudo", "echo 'sudo: unable to initialize policy plugin' >&2; exit 1");
+        machine.server.setCommandFactory((channel, line) -> new LocalShellCommand(
+                "echo 'Guests may not run backups' >&2; " + line, Map.of("PATH", machine.bin.toString())));
+        assertEquals(
+                "sudo: unable to initialize policy plugin",
+                assertProblem(ProblemCode.SUDO_FAILED, () -> host.run(ECHO_INPUT))
+                        .detail());
+    }
+
     @Test
     void rootNeedsNoSudo() throws Exception {
         machine.server.setPasswordAuthenticator((user, password, session) -> user.equals("root"));
         RemoteHost root = pinAndConnect(machine.access(BY_PASSWORD, "root", SUDO));
         assertEquals(ECHO_RESULT, root.run(ECHO_INPUT));
         assertEquals(0, countLines("calls"));
-        assertFalse(machine.commandLines.getLast().contains("sudo"));
     }
 
     @Test
@@ -219,21 +236,24 @@ class SudoIT extends AbstractSshTest {
                         "sudo: Account or password is expired, reset your password and try again",
                         0,
                         false,
+                        ProblemCode.SSH_PASSWORD_EXPIRED),
+                new Case(
+                        "You are required to change your password immediately (administrator enforced).",
+                        2,
+                        true,
+                        ProblemCode.SSH_PASSWORD_EXPIRED),
+                new Case(
+                        "sudo-rs: I'm sorry homelab. I'm afraid I can't do that",
+                        0,
+                        true,
                         ProblemCode.SUDO_NOT_ALLOWED),
+                new Case("sudo: /etc/sudoers is world writable", 0, true, ProblemCode.SUDO_FAILED),
+                new Case("sudo: account validation failure, is your account locked?", 1, true, ProblemCode.SUDO_FAILED),
                 new Case("sudo: a terminal is required to read the password", 0, true, ProblemCode.SUDO_NEEDS_TERMINAL),
-                new Case("env: 'sudo': No such file or directory", 0, true, ProblemCode.SUDO_MISSING))) {
-            CommandOutputStream err = new CommandOutputStream(CommandMarkers.generate(), 100, signal -> {});
-            byte[] bytes = testCase.output().getBytes(java.nio.charset.StandardCharsets.UTF_8);
-            err.write(bytes, 0, bytes.length);
-            CommandChannel.Completion completion = new CommandChannel.Completion(
-                    false,
-                    testCase.prompts(),
-                    1,
-                    null,
-                    new CommandOutputStream(CommandMarkers.generate(), 100, signal -> {}),
-                    err);
-            Problem problem =
-                    SudoErrorMapper.toProblem(machine.access(BY_PASSWORD), completion, testCase.hadPassword());
+                new Case("/bin/sh: 3: exec: sudo: not found", 0, true, ProblemCode.SUDO_MISSING))) {
+            Problem problem = SudoErrorMapper.toProblem(
+                    machine.access(BY_PASSWORD), testCase.output(), testCase.prompts(), testCase.hadPassword());
+            assertEquals(testCase.output(), problem.detail());
             assertEquals(testCase.code(), problem.code(), testCase.output());
             assertEquals(
                     testCase.code() == ProblemCode.SUDO_PASSWORD_MISSING,
@@ -243,7 +263,8 @@ class SudoIT extends AbstractSshTest {
                     Map.of("host", machine.access(BY_PASSWORD).host(), "user", EmbeddedSshServer.USER),
                     SudoErrorMapper.toProblem(
                                     machine.access(BY_PASSWORD, EmbeddedSshServer.USER, SUDO),
-                                    completion,
+                                    testCase.output(),
+                                    testCase.prompts(),
                                     testCase.hadPassword())
                             .args());
         }

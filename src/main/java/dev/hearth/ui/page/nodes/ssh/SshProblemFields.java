@@ -51,6 +51,8 @@ public final class SshProblemFields {
                     SSH_HOST_KEY_CHANGED,
                     SSH_HOST_KEY_UNKNOWN,
                     SSH_CONNECTION_LOST,
+                    SSH_THROTTLED,
+                    SSH_FAILED,
                     SSH_NO_COMMON_ALGORITHM ->
                 Stream.of(FieldPath.node(index, "host").path());
             case SSH_REFUSED, SSH_NOT_SSH ->
@@ -71,8 +73,13 @@ public final class SshProblemFields {
                         MissingInputProblems.isNotExpectedByPlan(problem)
                                 ? settingPath(index, "sudo", node.ssh().sudo())
                                 : secretPath(index, node, NodeSecrets.Kind.SUDO));
-            case SUDO_NOT_ALLOWED, SUDO_NEEDS_TERMINAL, SUDO_MISSING, SSH_NO_SHELL, SSH_CHANNEL_REFUSED ->
-                Stream.of(userPath(index, node));
+            case SUDO_NOT_ALLOWED,
+                    SUDO_NEEDS_TERMINAL,
+                    SUDO_MISSING,
+                    SUDO_FAILED,
+                    SSH_PASSWORD_EXPIRED,
+                    SSH_NO_SHELL,
+                    SSH_CHANNEL_REFUSED -> Stream.of(userPath(index, node));
             default -> Stream.of();
         };
     }
