@@ -182,12 +182,6 @@ interface_of() { # NODE ADDRESS
   interface_name "$1" "$found"
 }
 
-default_route() { # NODE: prints the interface of the preferred default route
-  local found
-  found=$(on "$1" ip -o -4 route show default | awk '{for (i = 2; i < NF; i++) if ($i == "dev" && !seen++) print $(i + 1)}') || return
-  if [ -n "$found" ]; then interface_name "$1" "$found"; fi
-}
-
 raise_limits() { # NODE PATH HEADER KEY MINIMUM...: raises sysctl values that are below their minimum
   local node=$1 path=$2 mark=$3 now lines=
   shift 3

@@ -12,12 +12,16 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.K3sConfig;
 import dev.hearth.node.NodeClient;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.kubevip.KubeVipSettingsReader;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -218,13 +222,25 @@ class ExportCommandIT extends AbstractCommandTest {
     void rejectsCommandInjectionInInterfaceName() throws Exception {
         spec = export("control-plane", adapters.initialDraft().nodes().subList(0, 1));
         FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
-        for (String path : List.of("/route", "/interface")) {
-            Files.writeString(fakeNodes.file("node1", path), "id|e;#");
-            FakeScriptNodes.ScriptResult result = fakeNodes.run(script, "practice of node\n");
-            assertNotEquals(0, result.exitCode(), path);
-            assertTrue(result.out().contains("node1 has an interface with an invalid name: id\\|e\\;"), result::out);
-            assertFalse(Files.exists(folder.resolve("homelab/applied-by-hearth")), path);
-        }
+        Files.writeString(fakeNodes.file("node1", "/interface"), "id|e;#");
+        FakeScriptNodes.ScriptResult result = fakeNodes.run(script, "practice of node\n");
+        assertNotEquals(0, result.exitCode());
+        assertTrue(result.out().contains("node1 has an interface with an invalid name: id\\|e\\;"), result::out);
+        assertFalse(Files.exists(folder.resolve("homelab/applied-by-hearth")));
+    }
+
+    @Test
+    void scriptNamesInterfaceOfEachServer() throws Exception {
+        spec = export("control-plane", adapters.initialDraft().nodes().subList(0, 2));
+        FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
+        Files.writeString(fakeNodes.file("node2", "/interface"), "enp1s0");
+        FakeScriptNodes.ScriptResult result = fakeNodes.run(script, PASSWORD_INPUT);
+        assertEquals(0, result.exitCode(), result::out);
+        assertEquals(
+                new VipInterfaces("eth0", Map.of("node2", "enp1s0")),
+                KubeVipSettingsReader.interfacesOf(fakeNodes.appliedManifests().stream()
+                        .map(manifest -> new LiveObject(manifest.ref(), YamlDocuments.mutableContent(manifest)))
+                        .toList()));
     }
 
     @Test

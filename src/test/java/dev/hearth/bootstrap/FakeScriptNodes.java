@@ -39,7 +39,6 @@ final class FakeScriptNodes {
                     root.resolve("password"), "practice of " + node.name().substring(0, 4));
             Files.writeString(root.resolve("address"), node.address().toString());
             Files.writeString(root.resolve("interface"), "eth0");
-            Files.writeString(root.resolve("route"), "eth0");
         }
     }
 

@@ -17,6 +17,7 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.KubeVipSettings;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -312,7 +313,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4", "--accept-quorum"), this::output);
         api().apply(KubeVipManifests.manifests(
                         Ipv4.of("192.168.5.200"),
-                        "eth9",
+                        VipInterfaces.all("eth9"),
                         new Releases.KubeVip("v1", "kube-vip"),
                         KubeVipSettings.DEFAULT)
                 .getLast());

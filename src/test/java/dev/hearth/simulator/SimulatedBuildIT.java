@@ -44,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the real plan and engine on the simulated homelab. */
 @Timeout(120)
 class SimulatedBuildIT {
+    private static final Set<String> VERIFICATION_STEPS = Set.of("cluster/verify", "cluster/vip-interfaces");
+
     @TempDir
     Path folder;
 
@@ -107,7 +109,8 @@ class SimulatedBuildIT {
         assertEquals(RunEvent.Outcome.READY, apply(withSpare()), this::describeFailures);
         // The verification step waits for kube-vip on the new server but changes nothing.
         assertTrue(
-                appliedSteps().stream().allMatch(step -> step.startsWith("node4/") || step.equals("cluster/verify")),
+                appliedSteps().stream()
+                        .allMatch(step -> step.startsWith("node4/") || VERIFICATION_STEPS.contains(step)),
                 () -> appliedSteps().toString());
         assertTrue(
                 appliedSteps().stream().anyMatch(step -> step.contains("join")),
@@ -273,6 +276,7 @@ class SimulatedBuildIT {
                         "node1/reload",
                         "node1/replace",
                         "node1/join-server",
+                        "cluster/vip-interfaces",
                         "cluster/verify"),
                 skippedSteps());
         try (KubernetesApi api = api("192.168.5.200", "node2")) {
@@ -286,7 +290,7 @@ class SimulatedBuildIT {
         assertEquals(RunEvent.Outcome.READY, apply(withSpare()), this::describeFailures);
         assertTrue(
                 appliedSteps().stream()
-                        .allMatch(step -> step.startsWith("node1/join") || step.equals("cluster/verify")),
+                        .allMatch(step -> step.startsWith("node1/join") || VERIFICATION_STEPS.contains(step)),
                 () -> appliedSteps().toString());
     }
 

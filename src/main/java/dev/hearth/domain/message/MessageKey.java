@@ -104,6 +104,8 @@ public enum MessageKey {
     LEASE_HOLDER("node"),
     VIP_RECLAIMED("node"),
     VIP_DIFFERS("vip"),
+    VIP_WRONG_INTERFACE("node", "found", "required"),
+    KUBE_VIP_NOT_READY("node"),
     KUBE_VIP_NOT_INSTALLED,
     FAILOVER_MEASURED("from", "to", "seconds"),
     FAILOVER_NOT_MEASURED,

@@ -248,6 +248,7 @@ public enum ProblemCode {
     CLUSTER_NOT_FOUND,
     /** Arguments: {@code vip}, {@code found} (the CA that is presented at the VIP). */
     VIP_OTHER_CERTIFICATE,
+    VIP_WRONG_INTERFACE,
     /** Arguments: {@code object} (the Kubernetes object). */
     OBJECT_FOREIGN,
     AUTHORITY_ABSENT,

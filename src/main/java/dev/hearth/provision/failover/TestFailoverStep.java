@@ -82,11 +82,7 @@ final class TestFailoverStep implements Step {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Optional<LiveObject> daemonSet =
                 ApiFailover.call(spec, ports, context, api -> api.objects().get(KubeVipSettingsReader.DAEMON_SET));
-        RolloutStatus pods = ApiFailover.call(
-                        spec,
-                        ports,
-                        context,
-                        api -> api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET))
+        RolloutStatus pods = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findRollout)
                 .orElse(new RolloutStatus(0, 0, 0));
         if (context.wasApplied() && pods.isComplete()) {
             return daemonSet
@@ -159,11 +155,7 @@ final class TestFailoverStep implements Step {
      */
     private LocalizableMessage describeDegradation(StepContext context) throws ProblemException, InterruptedException {
         ClusterMembers members = ClusterMembers.of(spec, spec.firstServer(), ports, context);
-        Optional<RolloutStatus> pods = ApiFailover.call(
-                spec,
-                ports,
-                context,
-                api -> api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET));
+        Optional<RolloutStatus> pods = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findRollout);
         boolean healthy = members.healthyVoters() == members.currentQuorum().servers()
                 && pods.filter(RolloutStatus::isComplete).isPresent()
                 && leaseHolder(context).isPresent();

@@ -24,6 +24,7 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
@@ -97,7 +98,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
                                     "cluster"))
                             .toList());
         }
-        Optional<RolloutStatus> kubeVip = api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET);
+        Optional<RolloutStatus> kubeVip = KubeVipSettingsReader.findRollout(api);
         if (!spec.isAdopted()
                 && kubeVip.filter(status -> isRolledOut(status, offline)).isEmpty()) {
             missing.add(kubeVip.map(status -> LocalizableMessage.words(KubeVipManifests.DAEMON_SET, status.summary()))

@@ -2,7 +2,6 @@
 package dev.hearth.provision.kubevip;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
@@ -110,10 +109,7 @@ public final class AwaitVipStep implements Step, ScriptExportable {
     /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */
     private ProbeResult diagnoseUnreachable(LocalizableMessage reason, StepContext context)
             throws ProblemException, InterruptedException {
-        Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, api -> {
-            Optional<LiveObject> kubeVip = api.objects().get(KubeVipSettingsReader.DAEMON_SET);
-            return kubeVip.isPresent() ? PodFailure.of(kubeVip.get(), api.objects()) : Optional.empty();
-        });
+        Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findPodFailure);
         return failure.<ProbeResult>map(found ->
                         new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
                 .orElseGet(() -> ProbeResult.needed(reason));

@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
@@ -18,16 +19,15 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
-import dev.hearth.node.NodeFacts;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.cluster.AddressConflictCheck;
 import dev.hearth.provision.context.ApiFailover;
-import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.k3s.config.EtcdTiming;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import dev.hearth.provision.manifest.NewerVersionCheck;
 import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepIds;
@@ -39,20 +39,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies kube-vip's manifests. Before the VIP is announced for the first time, the step checks that no other device on
  * the LAN uses it.
  */
 public final class InstallKubeVipStep implements Step, ScriptExportable {
+    private static final String SCRIPT_INTERFACE = "$interface";
+
     private final ClusterSpec spec;
     private final Releases.KubeVip release;
     private final StepPorts ports;
-    /** Manifests by etcd timing and network interface. The interface is null if each server detects its own. */
+    /** Manifests by etcd timing and network interfaces. */
     private final Map<String, List<KubernetesManifest>> manifestCache = new ConcurrentHashMap<>();
 
     public InstallKubeVipStep(ClusterSpec spec, Releases.KubeVip release, StepPorts ports) {
@@ -75,7 +75,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
 
     @Override
     public List<PlannedChange> plannedChanges() {
-        return manifests(null, EtcdTiming.planned(spec)).stream()
+        return manifests(VipInterfaces.DEFAULT_ROUTE, EtcdTiming.planned(spec)).stream()
                 .map(manifest -> new PlannedChange(
                         PlannedChange.Verb.CREATE, manifest.ref().toString(), "cluster"))
                 .toList();
@@ -89,7 +89,10 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
     private ProbeResult compare(KubernetesApi api, StepContext context) throws ProblemException, InterruptedException {
         List<PlannedChange> changes = new ArrayList<>();
         boolean drifted = false;
-        List<KubernetesManifest> manifests = manifests(api, context);
+        Target target = findTarget(api, context);
+        List<KubernetesManifest> manifests = target.manifests();
+        target.obsolete()
+                .forEach(ref -> changes.add(new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster")));
         List<KubernetesApi.ApplyState> found = Parallel.map(manifests, api::compare);
         for (int i = 0; i < found.size(); i++) {
             String object = manifests.get(i).ref().toString();
@@ -126,32 +129,57 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
                         + " >/dev/null 2>&1",
                 spec.addresses().vip(),
                 spec);
-        script.comment(
-                "Set the interface only if all servers use the same one and kube-vip cannot detect it from their default routes.");
-        script.line("interfaces= routes=");
-        for (NodeSpec server : spec.servers()) {
-            script.line(
-                    "interface=$(" + ShellQuoting.quoteIfNeeded("interface_of", server.name(), server.address()) + ")");
-            script.line("interfaces+=\"$interface\"$'\\n'");
-            script.line("routes+=\"$(" + ShellQuoting.quoteIfNeeded("default_route", server.name()) + ")\"$'\\n'");
+        EtcdTiming timing = EtcdTiming.planned(spec);
+        List<NodeSpec> others = spec.servers().subList(1, spec.servers().size());
+        script.comment("Each server announces the VIP on the interface that has its node IP.");
+        script.line("interface=" + scriptInterfaceOf(spec.servers().getFirst()));
+        if (others.isEmpty()) {
+            script.apply("kube-vip", manifests(VipInterfaces.all(SCRIPT_INTERFACE), timing), "interface");
+            return;
         }
-        script.line(
-                "if [ \"$routes\" != \"$interfaces\" ] && [ \"$(printf %s \"$interfaces\" | sort -u | wc -l)\" -eq 1 ]; then");
+        script.line("same=yes");
+        for (NodeSpec server : others) {
+            script.line("other=" + scriptInterfaceOf(server));
+            script.line("[ \"$other\" = \"$interface\" ] || same=no");
+        }
+        script.line("if [ \"$same\" = yes ]; then");
         script.indent(2);
-        script.apply("kube-vip", manifests("$interface", EtcdTiming.planned(spec)), "interface");
+        script.apply("kube-vip", manifests(VipInterfaces.all(SCRIPT_INTERFACE), timing), "interface");
         script.indent(0);
         script.line("else");
         script.indent(2);
-        script.apply("kube-vip-by-route", manifests(null, EtcdTiming.planned(spec)));
+        Map<String, String> overrides =
+                others.stream().collect(Collectors.toMap(NodeSpec::name, server -> SCRIPT_INTERFACE));
+        List<KubernetesManifest> all = manifests(new VipInterfaces(SCRIPT_INTERFACE, overrides), timing);
+        script.apply("kube-vip-first", all.subList(0, all.size() - others.size()), "interface");
+        for (NodeSpec server : others) {
+            ObjectRef daemonSet = KubeVipManifests.daemonSetOf(server.name());
+            script.line("interface=" + scriptInterfaceOf(server));
+            script.apply(
+                    daemonSet.name(),
+                    all.stream().filter(each -> each.ref().equals(daemonSet)).toList(),
+                    "interface");
+        }
         script.indent(0);
         script.line("fi");
+    }
+
+    private static String scriptInterfaceOf(NodeSpec server) {
+        return "$(" + ShellQuoting.quoteIfNeeded("interface_of", server.name(), server.address()) + ")";
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         requireUnusedVip(context);
-        List<KubernetesManifest> manifests = ApiFailover.call(spec, ports, context, api -> manifests(api, context));
-        for (KubernetesManifest manifest : manifests) {
+        Target target = ApiFailover.call(spec, ports, context, api -> findTarget(api, context));
+        for (ObjectRef obsolete : target.obsolete()) {
+            context.log(MessageKey.DELETING.of(obsolete));
+            ApiFailover.call(spec, ports, context, api -> {
+                api.objects().delete(obsolete);
+                return obsolete;
+            });
+        }
+        for (KubernetesManifest manifest : target.manifests()) {
             context.log(MessageKey.APPLYING.of(manifest.ref()));
             ApiFailover.call(spec, ports, context, api -> {
                 api.apply(manifest);
@@ -179,53 +207,26 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
         }
     }
 
-    /**
-     * Returns the manifests with the network interface on which kube-vip announces the VIP.
-     *
-     * <p>If the manifests name no interface, each server uses the interface of its first default route. No interface is
-     * named if that default is correct on all servers, so that a server with another interface name can join later, or
-     * if the servers' interface names differ. A running kube-vip keeps its setting until the setting is known to be
-     * wrong for a server, because changing it restarts kube-vip on all servers.
-     */
-    private List<KubernetesManifest> manifests(KubernetesApi api, StepContext context)
-            throws ProblemException, InterruptedException {
-        List<NodeFacts> serverFacts = spec.servers().stream()
-                .flatMap(server -> context.find(OutputKeys.facts(server.name())).stream())
-                .toList();
-        Set<String> interfaces = spec.servers().stream()
-                .flatMap(
-                        server -> context
-                                .find(OutputKeys.facts(server.name()))
-                                .flatMap(found -> found.interfaceOf(server.address()))
-                                .stream())
-                .collect(Collectors.toSet());
-        boolean byRoute = interfaces.size() != 1
-                || serverFacts.stream()
-                        .allMatch(facts -> facts.defaultRouteInterface()
-                                .filter(interfaces::contains)
-                                .isPresent());
-        EtcdTiming timing = EtcdTiming.of(spec, context);
-        Optional<LiveObject> existing = KubeVipSettingsReader.findContainer(api);
-        if (existing.isPresent()) {
-            Optional<String> configured = KubeVipSettingsReader.findEnv(existing.get(), "vip_interface");
-            boolean wrongRoute = !byRoute
-                    && serverFacts.stream()
-                            .anyMatch(facts -> facts.defaultRouteInterface()
-                                    .filter(route -> !interfaces.contains(route))
-                                    .isPresent());
-            boolean stillValid = configured.isEmpty()
-                    ? !wrongRoute || serverFacts.size() < spec.servers().size()
-                    : interfaces.isEmpty() || interfaces.equals(Set.of(configured.get()));
-            if (stillValid) {
-                return manifests(configured.orElse(null), timing);
-            }
-        }
-        return manifests(byRoute ? null : interfaces.iterator().next(), timing);
+    private Target findTarget(KubernetesApi api, StepContext context) throws ProblemException, InterruptedException {
+        List<LiveObject> daemonSets = KubeVipSettingsReader.listDaemonSets(api);
+        VipInterfaces running = KubeVipSettingsReader.interfacesOf(daemonSets);
+        VipInterfaceSelector selector = new VipInterfaceSelector(spec, context);
+        boolean installed = daemonSets.stream().map(LiveObject::ref).anyMatch(KubeVipSettingsReader.DAEMON_SET::equals);
+        VipInterfaces selected = installed ? selector.select(running) : selector.selectInitial();
+        return new Target(
+                manifests(selected, EtcdTiming.of(spec, context)),
+                running.overrides().keySet().stream()
+                        .filter(server -> !selected.overrides().containsKey(server))
+                        .map(KubeVipManifests::daemonSetOf)
+                        .toList());
     }
 
-    private List<KubernetesManifest> manifests(@Nullable String networkInterface, EtcdTiming timing) {
+    private List<KubernetesManifest> manifests(VipInterfaces interfaces, EtcdTiming timing) {
         return manifestCache.computeIfAbsent(
-                timing + " " + networkInterface,
-                any -> KubeVipManifests.manifests(spec.addresses().vip(), networkInterface, release, timing.kubeVip()));
+                timing + " " + interfaces,
+                any -> KubeVipManifests.manifests(spec.addresses().vip(), interfaces, release, timing.kubeVip()));
     }
+
+    /** The objects to apply, and the per-server DaemonSets that are no longer needed. */
+    private record Target(List<KubernetesManifest> manifests, List<ObjectRef> obsolete) {}
 }

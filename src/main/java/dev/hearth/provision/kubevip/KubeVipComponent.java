@@ -51,6 +51,9 @@ public final class KubeVipComponent implements Component {
             steps.add(new InstallKubeVipStep(spec, context.releases().kubeVip(), context.ports()));
         }
         steps.add(new AwaitVipStep(spec, context.ports()));
+        if (!spec.isAdopted()) {
+            steps.add(new VerifyVipInterfacesStep(spec, context.ports()));
+        }
         return steps;
     }
 

@@ -3,10 +3,17 @@ package dev.hearth.provision.kubevip;
 
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
+import dev.hearth.provision.manifest.PodFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads kube-vip's settings from an existing cluster. */
 public final class KubeVipSettingsReader {
@@ -17,10 +24,56 @@ public final class KubeVipSettingsReader {
 
     /** Returns kube-vip's container, or empty if there is no DaemonSet. */
     public static Optional<LiveObject> findContainer(KubernetesApi api) throws ProblemException, InterruptedException {
-        return api.objects()
-                .get(DAEMON_SET)
-                .flatMap(found -> found.items("spec", "template", "spec", "containers").stream()
-                        .findFirst());
+        return api.objects().get(DAEMON_SET).flatMap(KubeVipSettingsReader::containerOf);
+    }
+
+    /** Returns the shared DaemonSet and the per-server ones. */
+    public static List<LiveObject> listDaemonSets(KubernetesApi api) throws ProblemException, InterruptedException {
+        return api.objects().list("apps/v1", "DaemonSet", KubeVipManifests.NAMESPACE, KubeVipManifests.SELECTOR);
+    }
+
+    /** Returns the combined rollout status of all kube-vip DaemonSets, or empty if there is none. */
+    public static Optional<RolloutStatus> findRollout(KubernetesApi api) throws ProblemException, InterruptedException {
+        List<RolloutStatus> rollouts = new ArrayList<>();
+        for (LiveObject daemonSet : listDaemonSets(api)) {
+            api.daemonSetRollout(KubeVipManifests.NAMESPACE, daemonSet.ref().name())
+                    .ifPresent(rollouts::add);
+        }
+        return rollouts.stream()
+                .reduce((one, other) -> new RolloutStatus(
+                        one.desired() + other.desired(), one.updated() + other.updated(), one.ready() + other.ready()));
+    }
+
+    /** Returns the first reason why a kube-vip pod does not run. */
+    static Optional<PodFailure> findPodFailure(KubernetesApi api) throws ProblemException, InterruptedException {
+        for (LiveObject daemonSet : listDaemonSets(api)) {
+            Optional<PodFailure> failure = PodFailure.of(daemonSet, api.objects());
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the interfaces that the given DaemonSets configure. */
+    public static VipInterfaces interfacesOf(List<LiveObject> daemonSets) {
+        String shared = null;
+        Map<String, String> overrides = new TreeMap<>();
+        for (LiveObject daemonSet : daemonSets) {
+            Optional<String> name = containerOf(daemonSet).flatMap(container -> findEnv(container, "vip_interface"));
+            String server = daemonSet.stringMap("metadata", "labels").getOrDefault(KubeVipManifests.SERVER_LABEL, "");
+            if (daemonSet.ref().equals(DAEMON_SET)) {
+                shared = name.orElse(null);
+            } else if (daemonSet.ref().equals(KubeVipManifests.daemonSetOf(server))) {
+                name.ifPresent(found -> overrides.put(server, found));
+            }
+        }
+        return new VipInterfaces(shared, overrides);
+    }
+
+    private static Optional<LiveObject> containerOf(LiveObject daemonSet) {
+        return daemonSet.items("spec", "template", "spec", "containers").stream()
+                .findFirst();
     }
 
     /** Returns the value of a container's environment variable. */

@@ -92,7 +92,7 @@ final class UpdateRestoredVipStep implements Step {
         ApiFailover.call(spec, ports, context, api -> {
             LiveObject daemonSet =
                     api.objects().get(KubeVipSettingsReader.DAEMON_SET).orElseThrow();
-            for (KubernetesManifest manifest : plannedManifests(daemonSet, context)) {
+            for (KubernetesManifest manifest : plannedManifests(daemonSet, api, context)) {
                 api.apply(manifest);
             }
             for (LiveObject pod : stalePods(api, context)) {
@@ -103,7 +103,8 @@ final class UpdateRestoredVipStep implements Step {
         });
     }
 
-    private List<KubernetesManifest> plannedManifests(LiveObject daemonSet, StepContext context) {
+    private List<KubernetesManifest> plannedManifests(LiveObject daemonSet, KubernetesApi api, StepContext context)
+            throws ProblemException, InterruptedException {
         LiveObject container =
                 daemonSet.items("spec", "template", "spec", "containers").getFirst();
         Releases.KubeVip release = new Releases.KubeVip(
@@ -111,7 +112,7 @@ final class UpdateRestoredVipStep implements Step {
                 container.text("image").orElseThrow());
         return KubeVipManifests.manifests(
                 spec.addresses().vip(),
-                KubeVipSettingsReader.findEnv(container, "vip_interface").orElse(null),
+                KubeVipSettingsReader.interfacesOf(KubeVipSettingsReader.listDaemonSets(api)),
                 release,
                 EtcdTiming.of(spec, context).kubeVip());
     }

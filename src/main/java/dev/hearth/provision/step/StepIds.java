@@ -20,6 +20,7 @@ public final class StepIds {
     public static final StepId READY = StepId.of("cluster/" + WellKnownStepIds.READY);
     public static final StepId KUBE_VIP = StepId.of("cluster/kube-vip");
     public static final StepId VIP = StepId.of(WellKnownStepIds.VIP);
+    public static final StepId VIP_INTERFACES = StepId.of("cluster/vip-interfaces");
     /** Replaces {@link #VIP} if the API server is reached at a server's own IP address. */
     private static final StepId API = StepId.of(WellKnownStepIds.API);
 

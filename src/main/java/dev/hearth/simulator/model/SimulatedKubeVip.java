@@ -2,6 +2,7 @@
 package dev.hearth.simulator.model;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.network.Ipv4;
@@ -41,15 +42,42 @@ public final class SimulatedKubeVip {
     }
 
     public Optional<RolloutStatus> rollout(String namespace, String name, Instant now) {
+        ObjectRef ref = new ObjectRef("apps/v1", "DaemonSet", namespace, name);
         if (!namespace.equals(NAMESPACE)
-                || !name.equals(DAEMON_SET)
-                || manifest().isEmpty()) {
+                || !name.startsWith(DAEMON_SET)
+                || !cluster.objects().containsKey(ref)) {
             return Optional.empty();
         }
-        List<SimulatedNode> servers = cluster.servers(now);
+        List<SimulatedNode> servers = cluster.servers(now).stream()
+                .filter(node -> daemonSetOf(node).equals(ref))
+                .toList();
         int running =
                 (int) servers.stream().filter(node -> isPodRunning(node, now)).count();
-        return Optional.of(new RolloutStatus(servers.size() + cluster.absentServerCount(), servers.size(), running));
+        int absent = ref.equals(DAEMON_SET_REF) ? cluster.absentServerCount() : 0;
+        return Optional.of(new RolloutStatus(servers.size() + absent, servers.size(), running));
+    }
+
+    /** Returns the server's own DaemonSet if it has one, and otherwise the shared one. */
+    private ObjectRef daemonSetOf(SimulatedNode node) {
+        ObjectRef own = new ObjectRef("apps/v1", "DaemonSet", NAMESPACE, DAEMON_SET + "-" + node.name());
+        return cluster.objects().containsKey(own) ? own : DAEMON_SET_REF;
+    }
+
+    /** Returns the interface that a server's pod is configured with, or empty if it follows the default route. */
+    private Optional<String> configuredInterface(SimulatedNode node) {
+        return Optional.ofNullable(cluster.objects().get(daemonSetOf(node)))
+                .flatMap(manifest -> readSetting(manifest, "vip_interface"));
+    }
+
+    /** Returns a server's pod with the kube-vip container and its interface setting. */
+    LiveObject withContainer(SimulatedNode node, LiveObject pod) {
+        List<Map<String, String>> env = configuredInterface(node).stream()
+                .map(name -> Map.of("name", "vip_interface", "value", name))
+                .toList();
+        Map<String, Object> content = new HashMap<>(pod.content());
+        content.put(
+                "spec", Map.of("nodeName", node.name(), "containers", List.of(Map.of("name", "kube-vip", "env", env))));
+        return new LiveObject(pod.ref(), content);
     }
 
     public Optional<String> leaseHolder(String namespace, String name) {
@@ -137,13 +165,12 @@ public final class SimulatedKubeVip {
             parsedManifest = current;
             settings.clear();
         }
-        return current == null
-                ? Optional.empty()
-                : settings.computeIfAbsent(name, any -> {
-                    Matcher value = Pattern.compile(
-                                    "- name: \"?" + Pattern.quote(name) + "\"?\\s+value: \"?([^\"\\s]+)")
-                            .matcher(current.yaml());
-                    return value.find() ? Optional.of(value.group(1)) : Optional.empty();
-                });
+        return current == null ? Optional.empty() : settings.computeIfAbsent(name, any -> readSetting(current, name));
+    }
+
+    private static Optional<String> readSetting(KubernetesManifest manifest, String name) {
+        Matcher value = Pattern.compile("- name: \"?" + Pattern.quote(name) + "\"?\\s+value: \"?([^\"\\s]+)")
+                .matcher(manifest.yaml());
+        return value.find() ? Optional.of(value.group(1)) : Optional.empty();
     }
 }

@@ -87,14 +87,17 @@ final class SimulatedPodScheduler {
         Stream<LiveObject> workloadPods =
                 placements.entrySet().stream().map(each -> pod(each.getKey(), each.getValue(), now));
         Stream<LiveObject> kubeVipPods = cluster.kubeVip().nodesWithPod().stream()
-                .map(node -> pod(
-                        SimulatedKubeVip.DAEMON_SET + "-" + node.name(),
-                        new Placement(node.name(), Instant.EPOCH),
-                        "DaemonSet",
-                        NAMESPACE,
-                        Map.of("app.kubernetes.io/name", SimulatedKubeVip.DAEMON_SET),
-                        List.of(),
-                        true));
+                .map(node -> cluster.kubeVip()
+                        .withContainer(
+                                node,
+                                pod(
+                                        SimulatedKubeVip.DAEMON_SET + "-" + node.name(),
+                                        new Placement(node.name(), Instant.EPOCH),
+                                        "DaemonSet",
+                                        NAMESPACE,
+                                        Map.of("app.kubernetes.io/name", SimulatedKubeVip.DAEMON_SET),
+                                        List.of(),
+                                        true)));
         return Stream.concat(workloadPods, kubeVipPods).toList();
     }
 

@@ -21,6 +21,7 @@ import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.KubeVipSettings;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import dev.hearth.simulator.fixture.StepFixture;
@@ -201,7 +202,7 @@ class ClusterDiscoveryTest {
     private void startOtherLoadBalancer(String address) {
         KubeVipManifests.manifests(
                         Ipv4.of(address),
-                        null,
+                        VipInterfaces.DEFAULT_ROUTE,
                         new Releases.KubeVip("v1", "example.com/balancer:v1"),
                         KubeVipSettings.DEFAULT)
                 .forEach(cluster::put);

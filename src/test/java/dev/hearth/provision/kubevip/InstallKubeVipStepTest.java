@@ -25,10 +25,12 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.KubeVipSettings;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +88,7 @@ class InstallKubeVipStepTest {
             fixture.setApplyState(
                     KubeVipManifests.manifests(
                                     Ipv4.of("192.168.5.200"),
-                                    null,
+                                    VipInterfaces.DEFAULT_ROUTE,
                                     new Releases.KubeVip(running, "ghcr.io/kube-vip/kube-vip:" + running),
                                     KubeVipSettings.DEFAULT)
                             .getLast(),
@@ -148,28 +150,55 @@ class InstallKubeVipStepTest {
         assertEquals(List.of(), appliedKinds());
     }
 
-    /** If no interface is named, kube-vip uses that of the default route at startup. */
     @ParameterizedTest
-    @CsvSource({"eth0,eth0,", "eth0,wlan0,eth0", "enp1s0,enp1s0,"})
-    void namesInterfaceOnlyWhenDefaultRouteDiffers(
-            String thirdInterface, String route, @Nullable String expectedInterface) throws Exception {
-        fixture.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
-                .withFacts(2, "net.route=default 192.168.5.1 eth0\n");
+    @CsvSource({"eth0,eth0", "eth0,wlan0", "enp1s0,enp1s0", "enp1s0,wlan0"})
+    void namesInterfaceWithNodeIpOnEveryServer(String thirdInterface, String route) throws Exception {
         setThirdServerFacts(thirdInterface, "net.route=default 192.168.5.1 " + route + "\n");
-        assertEquals(expectedInterface, appliedInterface());
+        step().apply(fixture);
+        assertEquals(
+                new VipInterfaces("eth0", thirdInterface.equals("eth0") ? Map.of() : Map.of("node3", thirdInterface)),
+                runningInterfaces());
+        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));
     }
 
     /** Changing the setting for one joining server would restart kube-vip on all of them. */
     @ParameterizedTest
-    @CsvSource({"eth0,eth0,eth0,eth0", "eth0,enp1s0,enp1s0,", ",eth0,eth0,", ",enp1s0,enp1s0,", ",eth0,wlan0,eth0"})
-    void keepsInterfaceSettingWhileValid(
-            @Nullable String currentInterface, String thirdInterface, String route, @Nullable String expectedInterface)
+    @CsvSource({"eth0,eth0,eth0", "eth0,eth0,wlan0", ",eth0,eth0", ",enp1s0,enp1s0"})
+    void keepsInterfaceSettingWhileValid(@Nullable String currentInterface, String thirdInterface, String route)
             throws Exception {
         putKubeVip("192.168.5.200", currentInterface);
-        fixture.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
-                .withFacts(2, "net.route=default 192.168.5.1 eth0\n");
         setThirdServerFacts(thirdInterface, "net.route=default 192.168.5.1 " + route + "\n");
-        assertEquals(expectedInterface, appliedInterface());
+        step().apply(fixture);
+        assertEquals(VipInterfaces.all(currentInterface), runningInterfaces());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"eth0,enp1s0", ",wlan0"})
+    void givesJoiningServerItsOwnDaemonSet(@Nullable String currentInterface, String route) throws Exception {
+        putKubeVip("192.168.5.200", currentInterface);
+        setThirdServerFacts("enp1s0", "net.route=default 192.168.5.1 " + route + "\n");
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(step()));
+        assertEquals(new VipInterfaces("eth0", Map.of("node3", "enp1s0")), runningInterfaces());
+        List<String> daemonSets = fixture.apis.applied.stream()
+                .filter(manifest -> manifest.ref().kind().equals("DaemonSet"))
+                .map(manifest -> manifest.yaml().replaceAll("[\\s\"]+", " "))
+                .toList();
+        assertTrue(daemonSets.getFirst().contains("hostname operator: NotIn values: - node3"), daemonSets.getFirst());
+        assertTrue(daemonSets.getLast().contains("hostname operator: In values: - node3"), daemonSets.getLast());
+    }
+
+    @Test
+    void deletesDaemonSetThatServerNoLongerNeeds() throws Exception {
+        setThirdServerFacts("enp1s0", "");
+        step().apply(fixture);
+        setThirdServerFacts("eth0", "");
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(step()));
+        assertEquals(VipInterfaces.all("eth0"), runningInterfaces());
+    }
+
+    private VipInterfaces runningInterfaces() throws Exception {
+        return KubeVipSettingsReader.interfacesOf(
+                fixture.objects().list("apps/v1", "DaemonSet", KubeVipManifests.NAMESPACE, KubeVipManifests.SELECTOR));
     }
 
     /** There may be several default routes: Wi-Fi next to Ethernet, or a DHCP lease that is being renewed. */
@@ -216,7 +245,8 @@ class InstallKubeVipStepTest {
     }
 
     private void putKubeVip(String vip, @Nullable String networkInterface) {
-        fixture.put(KubeVipManifests.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT)
+        fixture.put(KubeVipManifests.manifests(
+                        Ipv4.of(vip), VipInterfaces.all(networkInterface), RELEASE, KubeVipSettings.DEFAULT)
                 .getLast());
     }
 
@@ -259,8 +289,8 @@ class InstallKubeVipStepTest {
 
     /** Creates the planned objects, with the DaemonSet in the given state. */
     private void setDaemonSet(KubernetesApi.ApplyState state) {
-        List<KubernetesManifest> planned =
-                KubeVipManifests.manifests(Ipv4.of(ClusterSpecs.VIP), null, RELEASE, KubeVipSettings.DEFAULT);
+        List<KubernetesManifest> planned = KubeVipManifests.manifests(
+                Ipv4.of(ClusterSpecs.VIP), VipInterfaces.DEFAULT_ROUTE, RELEASE, KubeVipSettings.DEFAULT);
         planned.forEach(fixture::put);
         fixture.setApplyState(planned.getLast(), state);
     }

@@ -9,10 +9,13 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,27 +28,55 @@ final class KubeVipDaemonSet {
 
     private KubeVipDaemonSet() {}
 
-    static DaemonSet of(
-            Ipv4 vip, @Nullable String networkInterface, Releases.KubeVip release, KubeVipSettings settings) {
+    /** Returns the DaemonSet for all servers that have no DaemonSet of their own. */
+    static DaemonSet shared(Ipv4 vip, VipInterfaces interfaces, Releases.KubeVip release, KubeVipSettings settings) {
+        return build(
+                KubeVipManifests.DAEMON_SET,
+                Map.of(NAME_LABEL, KubeVipManifests.DAEMON_SET),
+                controlPlaneAffinity("NotIn", List.copyOf(interfaces.overrides().keySet())),
+                environment(vip, interfaces.shared(), settings),
+                release);
+    }
+
+    /**
+     * Returns the DaemonSet for one server. Its pods keep the shared name label, so that one selector finds all
+     * kube-vip pods. The shared DaemonSet ignores them, because they have another owner.
+     */
+    static DaemonSet forServer(
+            String server, Ipv4 vip, String networkInterface, Releases.KubeVip release, KubeVipSettings settings) {
+        return build(
+                KubeVipManifests.daemonSetOf(server).name(),
+                new TreeMap<>(Map.of(NAME_LABEL, KubeVipManifests.DAEMON_SET, KubeVipManifests.SERVER_LABEL, server)),
+                controlPlaneAffinity("In", List.of(server)),
+                environment(vip, networkInterface, settings),
+                release);
+    }
+
+    private static DaemonSet build(
+            String name,
+            Map<String, String> selector,
+            Affinity affinity,
+            List<EnvVar> environment,
+            Releases.KubeVip release) {
         return new DaemonSetBuilder()
                 .withNewMetadata()
-                .withName(KubeVipManifests.DAEMON_SET)
+                .withName(name)
                 .withNamespace(KubeVipManifests.NAMESPACE)
-                .addToLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
+                .addToLabels(selector)
                 .addToLabels(VERSION_LABEL, release.version())
                 .endMetadata()
                 .withNewSpec()
                 .withNewSelector()
-                .addToMatchLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
+                .addToMatchLabels(selector)
                 .endSelector()
                 .withNewTemplate()
                 .withNewMetadata()
-                .addToLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
+                .addToLabels(selector)
                 .addToLabels(VERSION_LABEL, release.version())
                 .endMetadata()
                 .withNewSpec()
-                .withAffinity(controlPlaneAffinity())
-                .withContainers(container(environment(vip, networkInterface, settings), release.image()))
+                .withAffinity(affinity)
+                .withContainers(container(environment, release.image()))
                 .withHostNetwork(true)
                 .withServiceAccountName(KubeVipRbac.ACCOUNT)
                 .addNewToleration()
@@ -118,16 +149,23 @@ final class KubeVipDaemonSet {
     }
 
     /** Selects by the control-plane label, because k3s does not set node-role.kubernetes.io/master (k3s PR 12395). */
-    private static Affinity controlPlaneAffinity() {
-        return new AffinityBuilder()
-                .withNewNodeAffinity()
-                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
-                .addNewNodeSelectorTerm()
+    private static Affinity controlPlaneAffinity(String operator, List<String> servers) {
+        NodeSelectorTermBuilder term = new NodeSelectorTermBuilder()
                 .addNewMatchExpression()
                 .withKey("node-role.kubernetes.io/control-plane")
                 .withOperator("Exists")
-                .endMatchExpression()
-                .endNodeSelectorTerm()
+                .endMatchExpression();
+        if (!servers.isEmpty()) {
+            term.addNewMatchExpression()
+                    .withKey("kubernetes.io/hostname")
+                    .withOperator(operator)
+                    .withValues(servers)
+                    .endMatchExpression();
+        }
+        return new AffinityBuilder()
+                .withNewNodeAffinity()
+                .withNewRequiredDuringSchedulingIgnoredDuringExecution()
+                .withNodeSelectorTerms(term.build())
                 .endRequiredDuringSchedulingIgnoredDuringExecution()
                 .endNodeAffinity()
                 .build();

@@ -90,6 +90,7 @@ class KubeVipManifestsTest {
     }
 
     private static List<KubernetesManifest> manifests(@Nullable String networkInterface) {
-        return KubeVipManifests.manifests(Ipv4.of("192.168.5.200"), networkInterface, RELEASE, KubeVipSettings.DEFAULT);
+        return KubeVipManifests.manifests(
+                Ipv4.of("192.168.5.200"), VipInterfaces.all(networkInterface), RELEASE, KubeVipSettings.DEFAULT);
     }
 }

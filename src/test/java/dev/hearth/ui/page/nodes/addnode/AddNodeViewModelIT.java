@@ -26,6 +26,7 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.Preflight;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.KubeVipSettings;
+import dev.hearth.provision.kubevip.manifest.VipInterfaces;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.draft.DraftModel;
@@ -342,7 +343,7 @@ class AddNodeViewModelIT {
                 .open("192.168.5.200", adapters.kubeconfigs().load(adapters.kubeconfig("practice")))
                 .apply(KubeVipManifests.manifests(
                                 Ipv4.of("192.168.5.200"),
-                                "eth9",
+                                VipInterfaces.all("eth9"),
                                 new Releases.KubeVip("v1", "kube-vip"),
                                 KubeVipSettings.DEFAULT)
                         .getLast());
