@@ -4,14 +4,18 @@ package dev.hearth.application;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.port.DownloadEstimate;
 import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.estimate.DownloadEstimator;
 import java.util.List;
+import java.util.Map;
 
 /** Builds a new cluster, or brings an existing one in line with its plan. */
 public class BuildCluster {
@@ -27,12 +31,24 @@ public class BuildCluster {
     }
 
     PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services) throws ProblemException, InterruptedException {
+        return plan(spec, services, ports.forSteps(spec));
+    }
+
+    /** Like {@link #plan(ClusterSpec)}, for a dry run that does not try the given unreachable hosts again. */
+    public PreparedPlan planWithUnreachable(ClusterSpec spec, Map<SshAccess, Problem> unreachable)
+            throws ProblemException, InterruptedException {
+        StepPorts stepPorts = ports.forSteps(spec);
+        return plan(
+                spec,
+                ports.externalServices(spec),
+                stepPorts.withHosts(new FailFastRemoteHosts(stepPorts.hosts(), unreachable)));
+    }
+
+    private PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services, StepPorts stepPorts)
+            throws ProblemException, InterruptedException {
         Releases releases = ports.releasesForBuild(spec);
         return ports.prepareInstall(
-                spec,
-                releases,
-                BootstrapPlanFactory.plan(spec, releases, ports.forSteps(spec), services),
-                OperationType.BUILD);
+                spec, releases, BootstrapPlanFactory.plan(spec, releases, stepPorts, services), OperationType.BUILD);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.hearth.adapter.storage.AppFolders;
 import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
+import dev.hearth.cli.OutputStyle;
 import dev.hearth.cli.Terminal;
 import dev.hearth.cli.WindowRequest;
 import dev.hearth.domain.problem.Problem;
@@ -62,7 +63,8 @@ public final class ApplicationBootstrap {
         }
         HearthCommand command = new HearthCommand(
                 this::createRealAdapters, this::createPracticeAdapters, new JacksonJsonFormat(), this::openWindow);
-        return command.createCommandLine(arguments)
+        return command.withDefaultStyle(OutputStyle::detect)
+                .createCommandLine(arguments)
                 .setExecutionExceptionHandler((thrown, commandLine, parsed) -> {
                     errorHandler.uncaughtException(Thread.currentThread(), thrown);
                     return commandLine.getCommandSpec().exitCodeOnExecutionException();

@@ -30,7 +30,8 @@ final class CommandDispatcher {
                 subcommand.failureExitCode());
         PlanRunner runner = new PlanRunner(useCases.runPlan(), adapters.diagnosis(), adapters.clock(), terminal);
         return switch (subcommand) {
-            case PlanCommand command -> command.run(plans, runner, terminal, useCases.buildCluster());
+            case PlanCommand command ->
+                command.run(plans, runner, terminal, useCases.buildCluster(), adapters.preflight());
             case ApplyCommand command ->
                 command.run(
                         plans,

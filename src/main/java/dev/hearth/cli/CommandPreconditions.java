@@ -44,6 +44,13 @@ record CommandPreconditions(Terminal terminal) {
      * {@code SHOULD_FIX} also stop the command until the plan file accepts them, so that they cannot be overlooked.
      */
     void requirePreflight(Preflight.Report report, ClusterSpec spec) throws CommandAbortedException {
+        if (!printPreflight(report, spec)) {
+            throw new CommandAbortedException(ExitCodes.FINDINGS);
+        }
+    }
+
+    /** Prints the unresolved preflight findings, and returns whether there are none. */
+    boolean printPreflight(Preflight.Report report, ClusterSpec spec) {
         List<Preflight.Finding> unresolved = report.unresolved(spec.decisions());
         for (Preflight.Finding finding : unresolved) {
             if (finding.problem() != null) {
@@ -66,8 +73,6 @@ record CommandPreconditions(Terminal terminal) {
                             "checks",
                             String.valueOf(report.findings().size())));
         }
-        if (!unresolved.isEmpty()) {
-            throw new CommandAbortedException(ExitCodes.FINDINGS);
-        }
+        return unresolved.isEmpty();
     }
 }

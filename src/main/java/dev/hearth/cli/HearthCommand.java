@@ -73,6 +73,7 @@ public final class HearthCommand implements Callable<Integer> {
     private final Supplier<? extends Adapters> practiceAdapters;
     private final JsonFormat jsonFormat;
     private final WindowOpener windowOpener;
+    private Supplier<OutputStyle> defaultStyle = () -> OutputStyle.PLAIN;
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -104,6 +105,12 @@ public final class HearthCommand implements Callable<Integer> {
         this.realAdapters = realAdapters;
         this.practiceAdapters = practiceAdapters;
         this.windowOpener = windowOpener;
+    }
+
+    /** Sets the style that applies without {@code --verbose}. It is {@link OutputStyle#PLAIN} unless set. */
+    public HearthCommand withDefaultStyle(Supplier<OutputStyle> style) {
+        defaultStyle = style;
+        return this;
     }
 
     /**
@@ -211,7 +218,8 @@ public final class HearthCommand implements Callable<Integer> {
                 spec.commandLine().getErr(),
                 Texts.forLocale(Locale.getDefault()),
                 parsedCommand().hasMatchedOption(Terminal.JSON_OPTION),
-                jsonFormat);
+                jsonFormat,
+                parsedCommand().hasMatchedOption(Terminal.VERBOSE_OPTION) ? OutputStyle.VERBOSE : defaultStyle.get());
     }
 
     private ParseResult parsedCommand() {

@@ -11,11 +11,15 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
+import dev.hearth.support.Parallel;
 import java.io.Console;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +34,30 @@ final class HostKeyTrust {
     private final HostKeyOptions options;
     private final @Nullable Console console;
 
+    /** The hosts that could not be reached, with the reason. */
+    private final Map<SshAccess, Problem> unreachable = new HashMap<>();
+
+    private boolean contactPinnedHosts;
+
+    /** A host's key, or the reason why it could not be fetched. */
+    private record FetchResult(SshAccess access, Optional<SshHostKey> key, Optional<Problem> problem) {}
+
     HostKeyTrust(RemoteHosts hosts, Terminal terminal, HostKeyOptions options, @Nullable Console console) {
         this.hosts = hosts;
         this.terminal = terminal;
         this.options = options;
         this.console = console;
+    }
+
+    /** Also contacts the pinned hosts, so that {@link #unreachableHosts} is complete after a single timeout. */
+    HostKeyTrust contactingAllHosts() {
+        contactPinnedHosts = true;
+        return this;
+    }
+
+    /** Returns the contacted hosts that could not be reached, with the reason. */
+    Map<SshAccess, Problem> unreachableHosts() {
+        return Map.copyOf(unreachable);
     }
 
     /**
@@ -52,18 +75,25 @@ final class HostKeyTrust {
         requireKnownHostNames(Stream.concat(nodes.entrySet().stream(), git.entrySet().stream())
                 .flatMap(target -> Stream.of(target.getValue(), target.getKey().host()))
                 .toList());
-        boolean allTrusted = trust(nodes, ProblemCode.SSH_HOST_KEY_UNKNOWN);
-        return (!includeRepository || trust(git, ProblemCode.GIT_HOST_KEY_UNKNOWN)) && allTrusted;
+        Map<SshAccess, String> targets = new LinkedHashMap<>(nodes);
+        if (includeRepository) {
+            git.forEach(targets::putIfAbsent);
+        }
+        return trust(
+                targets,
+                access -> nodes.containsKey(access)
+                        ? ProblemCode.SSH_HOST_KEY_UNKNOWN
+                        : ProblemCode.GIT_HOST_KEY_UNKNOWN);
     }
 
     /** Like {@link #trustAll}, for one node and its jump hosts. */
     boolean trust(NodeSpec node) throws ProblemException, InterruptedException {
-        return trust(sshTargets(node), ProblemCode.SSH_HOST_KEY_UNKNOWN);
+        return trust(sshTargets(node), access -> ProblemCode.SSH_HOST_KEY_UNKNOWN);
     }
 
     /** Like {@link #trustAll}, for the host of a Git repository. */
     boolean trust(GitTarget git) throws ProblemException, InterruptedException {
-        return trust(sshTargets(git), ProblemCode.GIT_HOST_KEY_UNKNOWN);
+        return trust(sshTargets(git), access -> ProblemCode.GIT_HOST_KEY_UNKNOWN);
     }
 
     /** Rejects a fingerprint for an unknown host name, because the user would wrongly assume that it is enforced. */
@@ -89,39 +119,73 @@ final class HostKeyTrust {
     }
 
     /**
-     * Trusts the given hosts.
+     * Trusts the given hosts. They are contacted at the same time, except that a jump host must be trusted before the
+     * hosts behind it.
      *
      * @param targets maps each host to its node name, which is empty for hosts that are not nodes
      */
-    private boolean trust(Map<SshAccess, String> targets, ProblemCode unknownKeyCode)
+    private boolean trust(Map<SshAccess, String> targets, Function<SshAccess, ProblemCode> unknownKeyCode)
             throws ProblemException, InterruptedException {
+        Function<SshAccess, Optional<String>> fingerprints =
+                access -> options.findFingerprint(targets.getOrDefault(access, ""), access.host());
+        Map<Integer, List<SshAccess>> byJumpCount = targets.keySet().stream()
+                .collect(Collectors.groupingBy(HostKeyTrust::countJumps, TreeMap::new, Collectors.toList()));
         boolean allTrusted = true;
-        for (Map.Entry<SshAccess, String> target : targets.entrySet()) {
-            SshAccess access = target.getKey();
-            Optional<String> expectedFingerprint = options.findFingerprint(target.getValue(), access.host());
-            try {
-                if (expectedFingerprint.isEmpty()
-                        && !hosts.knownHostsLines(access).isEmpty()) {
-                    continue;
-                }
-                SshHostKey key = hosts.fetchHostKey(access);
-                if (expectedFingerprint.isPresent()) {
-                    pinIfMatching(access, key, expectedFingerprint.get());
-                } else if (key.trust() == SshHostKey.Trust.UNKNOWN && confirm(access, key, unknownKeyCode)) {
-                    hosts.pin(access, key);
-                } else if (key.trust() == SshHostKey.Trust.UNKNOWN) {
-                    allTrusted = false;
-                    terminal.printProblem(Problem.blocking(
-                            unknownKeyCode, Map.of("host", access.host(), "fingerprint", key.fingerprint())));
-                }
-            } catch (ProblemException e) {
-                if (e.problem().code() == ProblemCode.SSH_HOST_KEY_CHANGED
-                        || e.problem().code() == ProblemCode.STORE_UNWRITABLE) {
-                    throw e;
+        for (List<SshAccess> batch : byJumpCount.values()) {
+            for (FetchResult result : Parallel.mapAllAtOnce(
+                    batch, access -> fetch(access, fingerprints.apply(access).isPresent()))) {
+                SshAccess access = result.access();
+                result.problem()
+                        .filter(problem -> DriftPrinter.UNREACHABLE_CODES.contains(problem.code()))
+                        .ifPresent(problem -> unreachable.put(access, problem));
+                if (result.key().isPresent()) {
+                    allTrusted &= trustKey(
+                            access, result.key().get(), fingerprints.apply(access), unknownKeyCode.apply(access));
                 }
             }
         }
         return allTrusted;
+    }
+
+    private static int countJumps(SshAccess access) {
+        SshAccess jump = access.jump();
+        return jump == null ? 0 : 1 + countJumps(jump);
+    }
+
+    private FetchResult fetch(SshAccess access, boolean hasFingerprint) throws ProblemException, InterruptedException {
+        Optional<Problem> jumpProblem = Optional.ofNullable(access.jump()).map(unreachable::get);
+        try {
+            boolean skip = jumpProblem.isPresent()
+                    || !(hasFingerprint
+                            || contactPinnedHosts
+                            || hosts.knownHostsLines(access).isEmpty());
+            return new FetchResult(
+                    access, skip ? Optional.empty() : Optional.of(hosts.fetchHostKey(access)), jumpProblem);
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.SSH_HOST_KEY_CHANGED
+                    || e.problem().code() == ProblemCode.STORE_UNWRITABLE) {
+                throw e;
+            }
+            return new FetchResult(access, Optional.empty(), Optional.of(e.problem()));
+        }
+    }
+
+    /** Returns false if the key is unknown and the user does not confirm it. */
+    private boolean trustKey(
+            SshAccess access, SshHostKey key, Optional<String> expectedFingerprint, ProblemCode unknownKeyCode)
+            throws ProblemException {
+        if (expectedFingerprint.isPresent()) {
+            pinIfMatching(access, key, expectedFingerprint.get());
+        } else if (key.trust() == SshHostKey.Trust.UNKNOWN
+                && hosts.knownHostsLines(access).isEmpty()) {
+            if (!confirm(access, key, unknownKeyCode)) {
+                terminal.printProblem(Problem.blocking(
+                        unknownKeyCode, Map.of("host", access.host(), "fingerprint", key.fingerprint())));
+                return false;
+            }
+            hosts.pin(access, key);
+        }
+        return true;
     }
 
     /** Pins the host's key only if it has the given fingerprint, replacing any pinned key. */

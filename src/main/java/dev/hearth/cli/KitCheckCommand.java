@@ -49,6 +49,9 @@ final class KitCheckCommand extends Subcommand {
     @Option(names = Terminal.JSON_OPTION, description = PlanOptions.JSON_HELP)
     boolean json;
 
+    @Option(names = Terminal.VERBOSE_OPTION, description = PlanOptions.VERBOSE_HELP)
+    boolean verbose;
+
     @Mixin
     HostKeyOptions hostKeyOptions = new HostKeyOptions();
 

@@ -28,7 +28,7 @@ record PlanApplier(
             connectAhead(spec);
             DryRunSummary summary = new DryRunSummary();
             PreparedPlan prepared = buildCluster.plan(spec);
-            if (runner.findDrift(prepared, summary).outcome() == RunEvent.Outcome.CANCELLED) {
+            if (runner.precheck(prepared, summary).outcome() == RunEvent.Outcome.CANCELLED) {
                 return ExitCodes.CANCELLED;
             } else if (summary.hasKitOfOtherCluster()) {
                 return ExitCodes.FINDINGS;

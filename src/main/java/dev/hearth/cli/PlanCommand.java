@@ -3,11 +3,14 @@ package dev.hearth.cli;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.AcmeRateLimitText;
+import dev.hearth.port.Preflight;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,17 +21,25 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "plan",
         mixinStandardHelpOptions = true,
-        description = "Show the changes that apply would make (dry run). Exit code 0: no changes, 2: changes pending.")
+        description = "Show the changes that apply would make (dry run) and run the preflight checks."
+                + " Exit code 0: no changes, 2: changes pending, 3: apply would refuse.")
 final class PlanCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();
 
-    /** Performs a dry run and prints what a real run would request from the ACME server. */
-    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, BuildCluster buildCluster)
+    /** Performs a dry run, prints what a real run would request from the ACME server, and runs the preflight checks. */
+    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, BuildCluster buildCluster, Preflight preflight)
             throws ProblemException, InterruptedException, CommandAbortedException {
-        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN);
+        ClusterSpec spec = plans.loadWithoutPrompting(input, plans.files().read(input.file()));
+        plans.prompt(spec, PlanLoader.RequiredSecrets.DRY_RUN);
+        HostKeyTrust hostKeys = plans.hostKeys(input.hostKeyOptions).contactingAllHosts();
+        plans.requireTrusted(hostKeys.trustAll(spec, true));
+        Map<SshAccess, Problem> unreachable = hostKeys.unreachableHosts();
+
+        DryRunSummary summary = new DryRunSummary();
         AtomicReference<Optional<LocalizableMessage>> certificate = new AtomicReference<>(Optional.empty());
-        PlanRunner.Result result = runner.dryRun(buildCluster.plan(spec), entry -> {
+        PlanRunner.Result result = runner.dryRun(buildCluster.planWithUnreachable(spec, unreachable), entry -> {
+            summary.accept(entry);
             if (entry.event() instanceof RunEvent.StepSatisfied satisfied
                     && satisfied.step().value().equals(WellKnownStepIds.CERTIFICATE)) {
                 certificate.set(Optional.of(satisfied.evidence().message()));
@@ -40,6 +51,19 @@ final class PlanCommand extends Subcommand {
                     Map.of("budget", AcmeRateLimitText.of(spec.platform(), certificate.get(), terminal.texts())));
         }
 
-        return result.exitCode();
+        if (result.outcome() == RunEvent.Outcome.CANCELLED) {
+            return ExitCodes.CANCELLED;
+        } else if (spec.nodes().stream().anyMatch(node -> unreachable.containsKey(node.access()))) {
+            // The checks would wait for the same nodes again.
+            terminal.printMessage("cli.plan.checks-skipped", Map.of());
+            return result.exitCode();
+        }
+        boolean passed = new CommandPreconditions(terminal).printPreflight(preflight.inspect(spec), spec);
+        // Apply skips the checks for a cluster that is up to date, so their findings would not stop it.
+        if (passed || (summary.isUpToDate() && plans.wasBuilt(spec))) {
+            return result.exitCode();
+        }
+        terminal.printMessage("cli.plan.refused", Map.of());
+        return result.outcome() == RunEvent.Outcome.READY ? ExitCodes.FINDINGS : result.exitCode();
     }
 }

@@ -14,6 +14,7 @@ final class PlanOptions {
             "A YAML file of secrets that only you can read, with lines such as 'node1/sudo-password: VALUE'.";
 
     static final String JSON_HELP = "Print events as JSON lines.";
+    static final String VERBOSE_HELP = "Print a line for every step instead of a summary per component.";
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The plan file.")
     @Nullable
@@ -25,6 +26,9 @@ final class PlanOptions {
 
     @Option(names = Terminal.JSON_OPTION, description = JSON_HELP)
     boolean json;
+
+    @Option(names = Terminal.VERBOSE_OPTION, description = VERBOSE_HELP)
+    boolean verbose;
 
     @Mixin
     HostKeyOptions hostKeyOptions = new HostKeyOptions();

@@ -109,19 +109,41 @@ final class PlanRunner {
 
     Result dryRun(PreparedPlan prepared, Consumer<JournalEntry> observer)
             throws ProblemException, InterruptedException {
-        return run(prepared, RunEvent.Mode.DRY_RUN, observer, new RunPrinter(terminal));
+        return run(prepared, RunEvent.Mode.DRY_RUN, observer, printerFor(prepared));
     }
 
-    /** Like {@link #dryRun}, but prints only the steps that are not in sync. */
+    /** Like {@link #dryRun}, but prints only the steps that are not in sync, or all steps with {@code --verbose}. */
     Result findDrift(PreparedPlan prepared, Consumer<JournalEntry> observer)
             throws ProblemException, InterruptedException {
-        return run(prepared, RunEvent.Mode.DRY_RUN, observer, new DriftPrinter(terminal));
+        return run(
+                prepared,
+                RunEvent.Mode.DRY_RUN,
+                observer,
+                isVerbose() ? new RunPrinter(terminal) : new DriftPrinter(terminal));
+    }
+
+    /** Performs the dry run that tells whether an existing cluster needs a run at all. */
+    Result precheck(PreparedPlan prepared, Consumer<JournalEntry> observer)
+            throws ProblemException, InterruptedException {
+        return run(
+                prepared,
+                RunEvent.Mode.DRY_RUN,
+                observer,
+                isVerbose() ? new DriftPrinter(terminal) : ComponentPrinter.forPrecheck(prepared, terminal));
+    }
+
+    private Consumer<JournalEntry> printerFor(PreparedPlan prepared) {
+        return isVerbose() ? new RunPrinter(terminal) : ComponentPrinter.of(prepared, terminal);
+    }
+
+    private boolean isVerbose() {
+        return terminal.style() == OutputStyle.VERBOSE;
     }
 
     /** Runs the plan without preflight checks. The plan's own steps refuse unsafe changes. */
     Result execute(PreparedPlan prepared, Consumer<JournalEntry> observer)
             throws ProblemException, InterruptedException {
-        return run(prepared, RunEvent.Mode.APPLY, observer, new RunPrinter(terminal));
+        return run(prepared, RunEvent.Mode.APPLY, observer, printerFor(prepared));
     }
 
     int execute(PreparedPlan prepared) throws ProblemException, InterruptedException {

@@ -21,6 +21,9 @@ final class PracticeCommand extends Subcommand {
     @Option(names = Terminal.JSON_OPTION, description = PlanOptions.JSON_HELP)
     boolean json;
 
+    @Option(names = Terminal.VERBOSE_OPTION, description = PlanOptions.VERBOSE_HELP)
+    boolean verbose;
+
     @Override
     public Integer call() {
         return headless ? super.call() : root().openWindow(new WindowRequest.Practice());

@@ -15,15 +15,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Prints a run as text: one line per state change, and one every ten seconds while a step is waiting. */
+/**
+ * Prints a run for {@code --verbose}: one line per state change of a step, and one every ten seconds while it waits.
+ */
 final class RunPrinter implements Consumer<JournalEntry> {
-    private static final DateTimeFormatter TIME =
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
     private static final long SECONDS_BETWEEN_WAITS = 10;
 
     private final Terminal terminal;
     private final Texts texts;
     private final Map<String, Long> lastWaitIntervals = new TreeMap<>();
+    private final StallTracker stalls = new StallTracker();
     private int changeCount;
     private boolean dryRun;
 
@@ -82,10 +85,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
                         skipped.rootFailure().value());
             case RunEvent.StepCancelled cancelled -> printStep(entry, cancelled, texts.get("status.cancelled"), "");
             case RunEvent.RunProblem runProblem -> terminal.printProblem(runProblem.problem());
-            case RunEvent.RunEnded ended ->
-                terminal.printMessage(
-                        "cli.outcome." + outcomeKey(ended.outcome()),
-                        Map.of("changes", String.valueOf(changeCount), "seconds", formatSeconds(ended.duration())));
+            case RunEvent.RunEnded ended -> printOutcome(terminal, ended, dryRun, changeCount);
             case RunEvent.RunStarted started -> dryRun = started.mode() == RunEvent.Mode.DRY_RUN;
             case RunEvent.StepProbing ignored -> {}
             case RunEvent.StepProgress ignored -> {}
@@ -93,12 +93,19 @@ final class RunPrinter implements Consumer<JournalEntry> {
         }
     }
 
-    /** Returns the key of the final message. A dry run has its own messages because it changes nothing. */
-    private String outcomeKey(RunEvent.Outcome outcome) {
-        return (dryRun ? "looked." : "") + outcome.name().toLowerCase(Locale.ROOT);
+    /** Prints the last line of a run. A dry run has its own messages because it changes nothing. */
+    static void printOutcome(Terminal terminal, RunEvent.RunEnded ended, boolean dryRun, int changes) {
+        terminal.printMessage(
+                "cli.outcome." + (dryRun ? "looked." : "")
+                        + ended.outcome().name().toLowerCase(Locale.ROOT),
+                Map.of("changes", String.valueOf(changes), "seconds", formatSeconds(ended.duration())));
     }
 
     private void printWaiting(JournalEntry entry, RunEvent.StepVerifying waiting) {
+        stalls.findNewCause(waiting).ifPresent(cause -> {
+            printStep(entry, waiting, texts.get("status.held"), texts.get(waiting.status()));
+            terminal.printStallCause(cause);
+        });
         long interval = waiting.waited().toSeconds() / SECONDS_BETWEEN_WAITS;
         Long previous = lastWaitIntervals.put(waiting.step().value(), interval);
         if (interval > 0 && (previous == null || interval > previous)) {
@@ -119,16 +126,19 @@ final class RunPrinter implements Consumer<JournalEntry> {
     }
 
     private void printChanges(List<PlannedChange> changes) {
-        changes.forEach(change -> terminal.printLine("            " + formatChange(change)));
+        changes.forEach(change -> terminal.printLine("            " + formatChange(change, texts)));
     }
 
     private String formatChanges(List<PlannedChange> changes) {
         return changes.isEmpty()
                 ? ""
-                : ": " + changes.stream().map(this::formatChange).collect(Collectors.joining("; "));
+                : ": "
+                        + changes.stream()
+                                .map(change -> formatChange(change, texts))
+                                .collect(Collectors.joining("; "));
     }
 
-    private String formatChange(PlannedChange change) {
+    static String formatChange(PlannedChange change, Texts texts) {
         return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + texts.get(change.subject())
                 + " (" + change.target() + ")";
     }

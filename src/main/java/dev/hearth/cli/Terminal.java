@@ -18,12 +18,17 @@ public final class Terminal {
     /** The option that selects machine-readable output in every command. */
     static final String JSON_OPTION = "--json";
 
+    /** The option that selects {@link OutputStyle#VERBOSE}. */
+    static final String VERBOSE_OPTION = "--verbose";
+
     private final PrintWriter out;
     private final PrintWriter err;
     private final PrintWriter messages;
     private final Texts texts;
     private final boolean json;
     private final JsonFormat jsonFormat;
+    private final OutputStyle style;
+    private final LiveRegion liveRegion;
 
     /**
      * Creates a terminal.
@@ -31,6 +36,12 @@ public final class Terminal {
      * @param json whether standard output is reserved for JSON, in which case messages go to standard error
      */
     Terminal(PrintWriter out, PrintWriter err, Texts texts, boolean json, JsonFormat jsonFormat) {
+        this(out, err, texts, json, jsonFormat, OutputStyle.PLAIN);
+    }
+
+    Terminal(PrintWriter out, PrintWriter err, Texts texts, boolean json, JsonFormat jsonFormat, OutputStyle style) {
+        this.style = style;
+        this.liveRegion = new LiveRegion(out);
         this.jsonFormat = jsonFormat;
         this.out = out;
         this.err = err;
@@ -66,6 +77,15 @@ public final class Terminal {
         return texts;
     }
 
+    OutputStyle style() {
+        return style;
+    }
+
+    /** Shows lines that the next call replaces and that any other output removes. */
+    synchronized void showLive(List<String> lines) {
+        liveRegion.show(lines);
+    }
+
     void printLine(String text) {
         printSanitized(out, text);
         out.flush();
@@ -95,13 +115,28 @@ public final class Terminal {
         if (json) {
             printLine(jsonFormat.problem(Instant.now(), problem));
         }
+        printProblem(
+                problem,
+                switch (problem.severity()) {
+                    case BLOCKING -> "✗";
+                    case SHOULD_FIX -> "!";
+                    case INFO -> "i";
+                });
+    }
+
+    /** Prints the suspected cause of a stall. It is marked as a warning, because the step keeps waiting. */
+    void printStallCause(Problem cause) {
+        printProblem(cause, "!");
+    }
+
+    /** Prints a line that introduces the next problem, on the same stream. */
+    void printProblemHeading(String text) {
+        printSanitized(err, text);
+    }
+
+    private void printProblem(Problem problem, String mark) {
         ProblemText text = ProblemText.of(
                 problem.args().containsKey("code") ? problem : problem.withArg("code", "command-line"), texts);
-        String mark = switch (problem.severity()) {
-            case BLOCKING -> "✗";
-            case SHOULD_FIX -> "!";
-            case INFO -> "i";
-        };
         printSanitized(
                 err,
                 mark + " " + text.title()
@@ -125,7 +160,8 @@ public final class Terminal {
     }
 
     /** Replaces control characters, because the text can contain output from nodes and pods. */
-    private static void printSanitized(PrintWriter writer, String text) {
+    private synchronized void printSanitized(PrintWriter writer, String text) {
+        liveRegion.clear();
         writer.println(TerminalSanitizer.sanitize(text));
     }
 }

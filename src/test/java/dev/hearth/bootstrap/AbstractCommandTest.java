@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,6 +49,9 @@ abstract class AbstractCommandTest {
     final StringWriter err = new StringWriter();
     final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     String plan = "";
+
+    /** Whether {@link #run} passes {@code --verbose} to the commands that run steps, so that tests see each step. */
+    boolean verbose = true;
     /** Called after the preflight checks, when a run starts. */
     StartHook beforeRun = () -> {};
     /** The lock that a run acquires before its first change. */
@@ -165,6 +169,9 @@ abstract class AbstractCommandTest {
     int run(String... args) {
         List<String> allArgs = new ArrayList<>(List.of(args));
         allArgs.addAll(List.of("--secrets", folder.resolve("secrets.yaml").toString()));
+        if (verbose && !Set.of("adopt", "export", "status").contains(args[0])) {
+            allArgs.add("--verbose");
+        }
         return runWithoutSecrets(allArgs.toArray(String[]::new));
     }
 

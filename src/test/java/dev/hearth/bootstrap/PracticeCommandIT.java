@@ -43,7 +43,7 @@ class PracticeCommandIT {
 
     @Test
     void practiceBuildSucceeds() throws Exception {
-        assertEquals(ExitCodes.OK, run("practice", "--headless"), err::toString);
+        assertEquals(ExitCodes.OK, run("practice", "--headless", "--verbose"), err::toString);
         assertTrue(out.toString().contains("3 nodes Ready, 3 etcd members"), out::toString);
         List<JournalEntry> journal =
                 adapters.useCases().runPlan().history(adapters.initialDraft().name());
@@ -80,10 +80,8 @@ class PracticeCommandIT {
                 run("plan", plan.toString(), "--secrets", secretsFile(folder), "--accept-new-host-keys"),
                 err::toString);
         assertTrue(out.toString().contains("Upload /usr/local/bin/k3s (node3)"), out::toString);
-        long listed = out.toString()
-                .lines()
-                .filter(line -> line.startsWith("            "))
-                .count();
+        long listed =
+                out.toString().lines().filter(line -> line.startsWith("    ")).count();
         assertTrue(listed > 20 && out.toString().contains(": " + listed + " changes pending,"), out::toString);
         assertFalse(out.toString().contains("Ready:"), "a dry run must not report the cluster as ready");
         assertEquals(ExitCodes.BROKEN, run("status", plan.toString(), "--secrets", secretsFile(folder)), err::toString);

@@ -38,6 +38,10 @@ public record StepPorts(
         this(hosts, apis, artifacts, network, kubeconfigs, kubeconfig, GitOpsRepository.none());
     }
 
+    public StepPorts withHosts(RemoteHosts other) {
+        return new StepPorts(other, apis, artifacts, network, kubeconfigs, kubeconfig, gitOps);
+    }
+
     public StepPorts withGitOps(GitOpsRepository repository) {
         return new StepPorts(hosts, apis, artifacts, network, kubeconfigs, kubeconfig, repository);
     }

@@ -64,8 +64,32 @@ class ReviewMatchesBuildIT {
 
     @Test
     void listsExactlyTheChangesOfBuildWithAcmeAndGitOps() throws Exception {
+        assertPlanMatchesBuild(
+                simulator
+                        .initialDraft()
+                        .platform()
+                        .withGit(new ClusterDraft.Git("", "git@git.example.com:home/cluster.git", "", "", "", ""))
+                        .withCertificates(new ClusterDraft.Certificates(
+                                "home.example.com",
+                                "",
+                                "route53",
+                                new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
+                                ClusterDraft.Rfc2136.empty())),
+                true);
+    }
+
+    @Test
+    void listsExactlyTheChangesOfBuildWithPrivateCa() throws Exception {
+        assertPlanMatchesBuild(
+                ClusterDraft.Platform.empty()
+                        .withRecovery(simulator.initialDraft().platform().recovery()),
+                false);
+    }
+
+    private void assertPlanMatchesBuild(ClusterDraft.Platform platform, boolean gitOps) throws Exception {
         Locale.setDefault(Locale.ENGLISH);
-        ClusterDraft draft = writePlanAndSecrets();
+        ClusterDraft draft = simulator.initialDraft().withPlatform(platform);
+        writePlanAndSecrets(draft);
 
         Set<String> planned = changesIn(run(ExitCodes.CHANGES, "plan", "--json"));
         String plannedText = run(ExitCodes.CHANGES, "plan");
@@ -77,12 +101,14 @@ class ReviewMatchesBuildIT {
         assertEquals(
                 List.of(),
                 planned.stream().filter(change -> !plannedText.contains(change)).toList());
-        // The build does not announce the ConfigMap with its own bookkeeping, but applies it.
-        announcedByBuild.add("Create ConfigMap argocd/hearth-hand-over (cluster)");
-        assertEquals(announcedByBuild, planned);
         Set<String> created = names(requests.appliedRefs());
-        // Argo CD creates this object from a commit, which is how the build verifies the sync.
-        created.add("ConfigMap argocd/hearth-proof");
+        if (gitOps) {
+            // The build applies the ConfigMap with its own bookkeeping without announcing it.
+            announcedByBuild.add("Create ConfigMap argocd/hearth-hand-over (cluster)");
+            // Argo CD creates this object from a commit, which is how the build verifies the sync.
+            created.add("ConfigMap argocd/hearth-proof");
+        }
+        assertEquals(announcedByBuild, planned);
         assertEquals(created, subjects(planned, "Create"));
         assertEquals(names(requests.requested(Verb.DELETE)), subjects(planned, "Remove"));
     }
@@ -101,23 +127,13 @@ class ReviewMatchesBuildIT {
                 .collect(Collectors.toSet());
     }
 
-    private ClusterDraft writePlanAndSecrets() throws Exception {
-        ClusterDraft initial = simulator.initialDraft();
-        ClusterDraft draft = initial.withPlatform(initial.platform()
-                .withGit(new ClusterDraft.Git("", "git@git.example.com:home/cluster.git", "", "", "", ""))
-                .withCertificates(new ClusterDraft.Certificates(
-                        "home.example.com",
-                        "",
-                        "route53",
-                        new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
-                        ClusterDraft.Rfc2136.empty())));
+    private void writePlanAndSecrets(ClusterDraft draft) throws Exception {
         simulator.planFiles().write(draft, folder.resolve("plan.yaml"));
         Files.writeString(
                 Files.createFile(
                         folder.resolve("secrets.yaml"),
                         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
                 "ssh-password: practice\nsudo-password: practice\ndns/credential: practice-credential\n");
-        return draft;
     }
 
     private String run(int exitCode, String... command) {
