@@ -102,7 +102,7 @@ public final class RealAdapters implements Adapters {
 
     @Override
     public PlanFileStore planFiles() {
-        return new YamlPlanFiles();
+        return new YamlPlanFiles(() -> new OpenSshEnvironment(home).loadConfig());
     }
 
     @Override

@@ -92,7 +92,7 @@ final class AddNodeCommand extends Subcommand {
     private ClusterSpec load(PlanLoader plans, PlanRunner runner)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec =
-                plans.loadWithoutPrompting(input, node.addTo(plans.files().read(input.file())));
+                plans.loadWithoutPrompting(input, node.addTo(plans.files().read(input.file()), plans.files()));
         plans.prompt(spec, PlanLoader.RequiredSecrets.PLATFORM);
         HostKeyTrust hostKeys = plans.hostKeys(input.hostKeyOptions);
         plans.requireTrusted(hostKeys.trustAll(spec, false));

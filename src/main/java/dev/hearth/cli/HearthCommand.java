@@ -6,7 +6,9 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.i18n.Texts;
+import dev.hearth.support.UserPaths;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -130,14 +132,27 @@ public final class HearthCommand implements Callable<Integer> {
                 return withSingleSubcommand(command.name(), new CommandLine(type));
             }
         }
-        return addJsonErrorHandler(setUsageExitCode(new CommandLine(this)));
+        return configure(new CommandLine(this));
     }
 
     private CommandLine withSingleSubcommand(String name, CommandLine command) {
         spec = CommandSpec.wrapWithoutInspection(this).name("hearth");
         CommandLine commandLine = new CommandLine(spec);
         spec.addSubcommand(name, command);
-        return addJsonErrorHandler(setUsageExitCode(commandLine));
+        return configure(commandLine);
+    }
+
+    private CommandLine configure(CommandLine commandLine) {
+        return addJsonErrorHandler(setUsageExitCode(commandLine))
+                .registerConverter(Path.class, HearthCommand::parsePath);
+    }
+
+    private static Path parsePath(String text) {
+        try {
+            return UserPaths.parse(text);
+        } catch (InvalidPathException e) {
+            throw new CommandLine.TypeConversionException(e.getMessage());
+        }
     }
 
     /**

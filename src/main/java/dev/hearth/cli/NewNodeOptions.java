@@ -6,6 +6,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -42,8 +43,11 @@ final class NewNodeOptions {
     SshOptions sshOptions = new SshOptions();
 
     /** Returns the plan with this node added, or unchanged if it already has an identical node. */
-    PlanFileStore.ReadResult addTo(PlanFileStore.ReadResult plan) {
-        ClusterDraft.Node node = new ClusterDraft.Node(name, host, address, role, "", sshOptions.toDraft());
+    PlanFileStore.ReadResult addTo(PlanFileStore.ReadResult plan, PlanFileStore files) {
+        ClusterDraft.Node entered = new ClusterDraft.Node(name, host, address, role, "", sshOptions.toDraft());
+        ClusterDraft.Node node = files.applySshAliases(plan.draft().withNodes(List.of(entered)))
+                .nodes()
+                .getFirst();
         return plan.draft().nodes().contains(node)
                 ? plan
                 : new PlanFileStore.ReadResult(
@@ -61,7 +65,7 @@ final class NewNodeOptions {
             throws ProblemException {
         PlanFileStore.ReadResult plan = files.read(file);
         ClusterDraft before = plan.draft();
-        ClusterDraft expanded = addTo(plan).draft();
+        ClusterDraft expanded = addTo(plan, files).draft();
         if (expanded.equals(before)) {
             return new StoredPlanUpdate(clusters, expanded);
         }

@@ -2,6 +2,7 @@
 package dev.hearth.cli;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.input.PathSyntax;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
@@ -39,9 +40,12 @@ final class SshOptions {
      */
     private static String toAbsolutePath(String file) {
         try {
-            return file.isBlank() || file.startsWith("~")
-                    ? file
-                    : Path.of(file).toAbsolutePath().normalize().toString();
+            return PathSyntax.local()
+                    .parse(file)
+                    .map(path -> path.startsWith("~")
+                            ? path
+                            : Path.of(path).toAbsolutePath().normalize().toString())
+                    .orElse(file);
         } catch (InvalidPathException e) {
             return file;
         }

@@ -6,6 +6,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.support.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public interface KubeconfigStore {
      */
     default Secret load(Path file) throws ProblemException {
         try {
-            return Secret.of(Files.readAllBytes(file));
+            return Secret.of(TextFile.read(file).text());
         } catch (IOException e) {
             throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString()))
                     .withDetail(String.valueOf(e.getMessage()))

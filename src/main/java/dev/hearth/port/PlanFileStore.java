@@ -9,6 +9,9 @@ import java.util.List;
 
 /** Reads and writes YAML plan files. */
 public interface PlanFileStore {
+    /** Completes the nodes whose host is an alias in the SSH configuration, as {@link #read} does. */
+    ClusterDraft applySshAliases(ClusterDraft draft);
+
     /**
      * Reads as much of a plan file as possible.
      *

@@ -2,9 +2,9 @@
 package dev.hearth.adapter.download;
 
 import dev.hearth.domain.secret.SecretMasker;
+import dev.hearth.support.UserPaths;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,7 +36,7 @@ record ReleaseUrlResolver(URI base, @Nullable URI mirrorRoot) {
     static URI parseFile(String text) throws URISyntaxException {
         URI uri = SCHEME.matcher(text).matches()
                 ? new URI(text.strip())
-                : Path.of(text).toAbsolutePath().normalize().toUri();
+                : UserPaths.parse(text).toAbsolutePath().normalize().toUri();
         return requireSupported(uri);
     }
 

@@ -10,6 +10,7 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
 import dev.hearth.port.TransferListener;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.UserPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -118,7 +119,7 @@ final class ReleasesLoader {
 
     private static Releases readFile(String text, @Nullable URI mirror) throws ProblemException {
         try {
-            Path file = Path.of(text).toAbsolutePath().normalize();
+            Path file = UserPaths.parse(text).toAbsolutePath().normalize();
             return parse(
                     file.toString(), new ReleaseUrlResolver(file.toUri(), mirror), readBytes(file, RELEASES), RELEASES);
         } catch (InvalidPathException e) {

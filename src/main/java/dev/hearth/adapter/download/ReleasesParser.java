@@ -17,9 +17,9 @@ import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
+import dev.hearth.support.TextFile;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ final class ReleasesParser {
 
     Releases parse(byte[] yaml) throws ProblemException {
         try {
-            ReleasesYaml file = YAML.readValue(new String(yaml, StandardCharsets.UTF_8));
+            ReleasesYaml file = YAML.readValue(TextFile.decode(yaml).text());
             if (file == null) {
                 throw unreadable(source, "empty", null);
             }
@@ -88,7 +88,7 @@ final class ReleasesParser {
     /** Returns the top-level keys with their line numbers. */
     private Map<String, Integer> topLevelKeys(byte[] yaml) throws ProblemException {
         Map<String, Integer> keys = new LinkedHashMap<>();
-        try (JsonParser parser = YAML.createParser(new String(yaml, StandardCharsets.UTF_8))) {
+        try (JsonParser parser = YAML.createParser(TextFile.decode(yaml).text())) {
             parser.nextToken();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 keys.put(key, parser.currentTokenLocation().getLineNr());

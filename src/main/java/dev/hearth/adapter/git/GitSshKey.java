@@ -12,6 +12,8 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.SecretStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.TextFile;
+import dev.hearth.support.UserPaths;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,13 +43,8 @@ final class GitSshKey {
         this.deployKeyLookup = deployKeyLookup;
     }
 
-    /** Converts the text to a path, expanding a leading {@code ~/} to the home folder. */
-    static Path expandHome(String text) {
-        return text.startsWith("~/") ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
-    }
-
     Path path() {
-        return target.key() == null ? folder.resolve(DEPLOY_KEY_FILE) : expandHome(target.key());
+        return target.key() == null ? folder.resolve(DEPLOY_KEY_FILE) : UserPaths.parse(target.key());
     }
 
     /**
@@ -125,7 +122,7 @@ final class GitSshKey {
                     generate(path());
                 }
             }
-            return Files.readAllBytes(path());
+            return TextFile.readKey(path());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unreadable(e);

@@ -7,6 +7,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.SecretStore;
+import dev.hearth.support.UserPaths;
 import java.nio.file.Path;
 
 /** Opens Git repositories with JGit. A bare clone of each remote repository is kept in the cluster's folder. */
@@ -33,7 +34,7 @@ public final class JGitRemoteFactory implements GitRemoteFactory {
         IsolatedSystemReader.install();
         return switch (target) {
             case GitTarget.None() -> throw new IllegalArgumentException("the plan has no Git repository");
-            case GitTarget.Folder(String path) -> new LocalGitRemote(GitSshKey.expandHome(path));
+            case GitTarget.Folder(String path) -> new LocalGitRemote(UserPaths.parse(path));
             case GitTarget.Ssh ssh ->
                 new ServerGitRemote(
                         ssh.url(),

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Connects to hosts over SSH with JSch. Each host has one shared session, which is opened on demand, kept alive, and
@@ -40,7 +39,7 @@ public final class JschRemoteHosts implements RemoteHosts {
                 knownHostsFile,
                 SshSettings.defaults(),
                 SshAgentLocator.forWorkstation(),
-                new OpenSshEnvironment(Path.of(System.getProperty("user.home")))::configuredCertificates);
+                new OpenSshEnvironment(Path.of(System.getProperty("user.home"))));
     }
 
     JschRemoteHosts(
@@ -48,10 +47,11 @@ public final class JschRemoteHosts implements RemoteHosts {
             Path knownHostsFile,
             SshSettings settings,
             SshAgentLocator agentLocator,
-            Supplier<List<Path>> configuredCertificates) {
+            OpenSshEnvironment environment) {
         this.hostKeys = new KnownHosts(knownHostsFile);
-        this.credentialsProvider = new SshCredentialsProvider(secrets, agentLocator, configuredCertificates);
-        this.connector = new SshConnector(credentialsProvider, hostKeys, settings, this::connectionFor);
+        this.credentialsProvider = new SshCredentialsProvider(secrets, agentLocator, environment);
+        this.connector = new SshConnector(
+                credentialsProvider, hostKeys, settings, this::connectionFor, environment::resolveHostName);
     }
 
     @Override

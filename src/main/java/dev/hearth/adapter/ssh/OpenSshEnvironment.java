@@ -5,14 +5,17 @@ import com.jcraft.jsch.AgentConnector;
 import com.jcraft.jsch.AgentIdentityRepository;
 import com.jcraft.jsch.Identity;
 import dev.hearth.domain.checksum.Sha256;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshConfig;
+import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.port.LocalSshSettings;
+import dev.hearth.support.TextFile;
+import dev.hearth.support.UserPaths;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -22,11 +25,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.StreamSupport;
 
 /** Reads the user's OpenSSH configuration and queries the running SSH agent. */
 public final class OpenSshEnvironment implements LocalSshSettings {
+    private static final Pattern FIRST_WILDCARD_PART = Pattern.compile("[^/\\\\]*[*?\\[]");
+
     private final Path folder;
     private final Path home;
     private final SshAgentLocator agentLocator;
@@ -63,30 +70,42 @@ public final class OpenSshEnvironment implements LocalSshSettings {
         }
     }
 
-    /** Returns the agent socket that the configuration sets for all hosts. */
-    Optional<Path> configuredAgentSocket() {
+    /** Returns the user's SSH configuration, or an empty one if it cannot be read. */
+    public SshConfig loadConfig() {
+        Path file = folder.resolve("config");
         try {
-            return SshConfig.parse(readText(folder.resolve("config")), new LocalEnvironment())
-                    .agentSocket()
-                    .map(this::resolvePath);
-        } catch (IOException | InvalidPathException e) {
-            JschLogAdapter.LOG.debug("no SSH agent is configured", e);
-            return Optional.empty();
+            return Files.exists(file) ? SshConfig.parse(readText(file), new LocalEnvironment()) : SshConfig.empty();
+        } catch (IOException e) {
+            JschLogAdapter.LOG.warn("cannot read {}", file, e);
+            return SshConfig.empty();
         }
     }
 
     /** Returns the certificate files that the configuration names for any host. */
     List<Path> configuredCertificates() {
-        try {
-            return SshConfig.parse(readText(folder.resolve("config")), new LocalEnvironment())
-                    .certificateFiles()
-                    .stream()
-                    .map(this::resolvePath)
-                    .toList();
-        } catch (IOException | InvalidPathException e) {
-            JschLogAdapter.LOG.debug("no SSH certificate is configured", e);
-            return List.of();
-        }
+        return loadConfig().certificateFiles().stream()
+                .flatMap(path -> UserPaths.tryParse(path, home).stream())
+                .map(folder::resolve)
+                .toList();
+    }
+
+    /** Returns the name or IP address to connect to: the HostName of an alias, and any other host unchanged. */
+    String resolveHostName(String host) {
+        return Ipv4.parse(host).isPresent()
+                ? host
+                : loadConfig().findAlias(host).map(SshHost::host).orElse(host);
+    }
+
+    /**
+     * Returns the agent socket that the configuration sets for a host.
+     *
+     * @param host empty for the socket that applies to all hosts
+     */
+    Optional<Path> configuredAgentSocket(String host) {
+        return loadConfig()
+                .agentSocket(host)
+                .flatMap(path -> UserPaths.tryParse(path, home))
+                .map(folder::resolve);
     }
 
     @Override
@@ -152,16 +171,14 @@ public final class OpenSshEnvironment implements LocalSshSettings {
     }
 
     private Path resolvePath(String path) {
-        return path.startsWith("~/") ? home.resolve(path.substring(2)) : folder.resolve(path);
+        return folder.resolve(UserPaths.parse(path, home));
     }
 
     /** Returns the contents of the matching files. Unreadable files are skipped, as OpenSSH does. */
     private List<String> readIncluded(String pattern) {
         List<String> texts = new ArrayList<>();
         try {
-            Path glob = resolvePath(pattern);
-            Path root = glob.getRoot();
-            for (Path file : root == null ? List.<Path>of() : expandGlob(root, root.relativize(glob))) {
+            for (Path file : expandGlob(pattern)) {
                 if (Files.isRegularFile(file)) {
                     texts.add(readText(file));
                 }
@@ -172,15 +189,20 @@ public final class OpenSshEnvironment implements LocalSshSettings {
         return texts;
     }
 
-    private static List<Path> expandGlob(Path folder, Path relativeGlob) throws IOException {
-        List<Path> matches = List.of(folder);
-        for (Path part : relativeGlob) {
+    /** Splits the pattern as text, because Windows does not allow wildcards in a Path. */
+    private List<Path> expandGlob(String pattern) throws IOException {
+        Matcher glob = FIRST_WILDCARD_PART.matcher(pattern);
+        if (!glob.find()) {
+            return List.of(resolvePath(pattern));
+        }
+        List<Path> matches = List.of(glob.start() == 0 ? folder : resolvePath(pattern.substring(0, glob.start())));
+        for (String part : pattern.substring(glob.start()).split("[/\\\\]+", -1)) {
             List<Path> next = new ArrayList<>();
             for (Path candidate : matches) {
-                if (part.toString().chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
+                if (part.chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
                     next.add(candidate.resolve(part));
                 } else if (Files.isDirectory(candidate)) {
-                    try (DirectoryStream<Path> found = Files.newDirectoryStream(candidate, part.toString())) {
+                    try (DirectoryStream<Path> found = Files.newDirectoryStream(candidate, part)) {
                         StreamSupport.stream(found.spliterator(), false)
                                 .filter(path -> !path.getFileName().toString().startsWith("."))
                                 .sorted()
@@ -194,6 +216,6 @@ public final class OpenSshEnvironment implements LocalSshSettings {
     }
 
     private static String readText(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        return TextFile.read(file).text();
     }
 }

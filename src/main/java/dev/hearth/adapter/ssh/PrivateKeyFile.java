@@ -4,8 +4,9 @@ package dev.hearth.adapter.ssh;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.support.TextFile;
+import dev.hearth.support.UserPaths;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -25,9 +26,6 @@ import java.util.regex.Pattern;
 
 /** Reads a private key file and diagnoses why a file is not a usable key. */
 final class PrivateKeyFile {
-    /** A 16384-bit RSA key takes 13 kB, so a much larger file is not a key. */
-    private static final int MAX_FILE_BYTES = 1 << 16;
-
     private static final Set<PosixFilePermission> OWNER_PERMISSIONS =
             Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
@@ -59,22 +57,18 @@ final class PrivateKeyFile {
 
     static byte[] read(String path) throws ProblemException {
         try {
-            Path file = expandHome(path);
+            Path file = UserPaths.parse(path);
             if (Files.isDirectory(file)) {
                 throw unreadable(path, "folder", null);
             }
-            byte[] text;
-            try (InputStream in = Files.newInputStream(file)) {
-                text = in.readNBytes(MAX_FILE_BYTES + 1);
-            }
-            if (text.length > MAX_FILE_BYTES) {
-                throw unreadable(path, "format", null);
-            }
+            byte[] text = TextFile.readKey(file);
             String mismatch = detectNonKeyContent(text);
             if (!mismatch.isEmpty()) {
                 throw unreadable(path, mismatch, null);
             }
             return text;
+        } catch (TextFile.TooLargeException e) {
+            throw unreadable(path, "large", null);
         } catch (NoSuchFileException | InvalidPathException e) {
             throw unreadable(path, "missing", e);
         } catch (AccessDeniedException e) {
@@ -86,11 +80,7 @@ final class PrivateKeyFile {
 
     /** Returns where ssh looks for the certificate of a private or public key file. */
     static Path certificateOf(String path) {
-        return expandHome(path.replaceFirst("\\.pub$", "") + "-cert.pub");
-    }
-
-    private static Path expandHome(String path) {
-        return path.startsWith("~/") ? Path.of(System.getProperty("user.home"), path.substring(2)) : Path.of(path);
+        return UserPaths.parse(path.replaceFirst("\\.pub$", "") + "-cert.pub");
     }
 
     /**
@@ -166,8 +156,8 @@ final class PrivateKeyFile {
      */
     static Optional<Problem> checkPermissions(String path) {
         try {
-            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(expandHome(path));
-            return permissions.stream().allMatch(OWNER_PERMISSIONS::contains) || isPublicKeyFile(expandHome(path))
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(UserPaths.parse(path));
+            return permissions.stream().allMatch(OWNER_PERMISSIONS::contains) || isPublicKeyFile(UserPaths.parse(path))
                     ? Optional.empty()
                     : Optional.of(Problem.warning(
                             ProblemCode.SSH_KEY_EXPOSED,
@@ -178,7 +168,7 @@ final class PrivateKeyFile {
     }
 
     private static boolean isPublicKeyFile(Path file) throws IOException {
-        byte[] text = Files.readAllBytes(file);
+        byte[] text = TextFile.readKey(file);
         try {
             return publicKey(text).isPresent();
         } finally {

@@ -21,6 +21,11 @@ import java.util.concurrent.Callable;
 interface SshAgentLocator {
     Optional<AgentConnector> findRunning();
 
+    /** Finds the agent for one host, which may have an IdentityAgent of its own. */
+    default Optional<AgentConnector> findRunningFor(String host) {
+        return findRunning();
+    }
+
     static SshAgentLocator forWorkstation() {
         return forWorkstation(
                 Path.of(System.getProperty("user.home")),
@@ -33,24 +38,32 @@ interface SshAgentLocator {
      * @param socket the value of SSH_AUTH_SOCK, or an empty string
      */
     static SshAgentLocator forWorkstation(Path home, String socket) {
+        return new SshAgentLocator() {
+            @Override
+            public Optional<AgentConnector> findRunning() {
+                return findRunningFor("");
+            }
+
+            @Override
+            public Optional<AgentConnector> findRunningFor(String host) {
+                return findFirst(new OpenSshEnvironment(home, Optional::empty).configuredAgentSocket(host), socket);
+            }
+        };
+    }
+
+    private static Optional<AgentConnector> findFirst(Optional<Path> configured, String socket) {
         boolean windows =
                 System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
-        return () -> {
-            List<Callable<AgentConnector>> candidates = new ArrayList<>();
-            new OpenSshEnvironment(home, Optional::empty)
-                    .configuredAgentSocket()
-                    .ifPresent(path -> candidates.add(() -> new SSHAgentConnector(path)));
-            if (!socket.isBlank()) {
-                candidates.add(() -> new SSHAgentConnector(Path.of(socket)));
-            }
-            if (windows) {
-                candidates.add(WindowsSSHAgentConnector::new);
-                candidates.add(PageantFFMConnector::new);
-            }
-            return candidates.stream()
-                    .flatMap(agent -> tryConnect(agent).stream())
-                    .findFirst();
-        };
+        List<Callable<AgentConnector>> candidates = new ArrayList<>();
+        configured.ifPresent(path -> candidates.add(() -> new SSHAgentConnector(path)));
+        if (!socket.isBlank()) {
+            candidates.add(() -> new SSHAgentConnector(Path.of(socket)));
+        }
+        if (windows) {
+            candidates.add(WindowsSSHAgentConnector::new);
+            candidates.add(PageantFFMConnector::new);
+        }
+        return candidates.stream().flatMap(agent -> tryConnect(agent).stream()).findFirst();
     }
 
     /** Returns a locator for the agent at a Unix socket. */

@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.SshHostKey;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Opens SSH sessions. It connects to the jump host if there is one, waits until the limit on concurrent handshakes
@@ -18,13 +19,18 @@ final class SshConnector {
     private final KnownHosts knownHosts;
     private final SshSettings settings;
     private final Function<SshAccess, SshConnection> connections;
+    /** Resolves an ssh_config alias. Host keys stay pinned under the name in the plan. */
+    private final UnaryOperator<String> hostNames;
+
     private final Semaphore handshakePermits;
 
     SshConnector(
             SshCredentialsProvider credentialsProvider,
             KnownHosts knownHosts,
             SshSettings settings,
-            Function<SshAccess, SshConnection> connections) {
+            Function<SshAccess, SshConnection> connections,
+            UnaryOperator<String> hostNames) {
+        this.hostNames = hostNames;
         this.credentialsProvider = credentialsProvider;
         this.knownHosts = knownHosts;
         this.settings = settings;
@@ -75,9 +81,10 @@ final class SshConnector {
     private SocketDialer dialerFor(SshAccess access) throws ProblemException, InterruptedException {
         SshAccess jump = access.jump();
         if (jump == null) {
-            return SocketDialer.direct(settings.connectTimeout());
+            SocketDialer direct = SocketDialer.direct(settings.connectTimeout());
+            return (host, port) -> direct.open(hostNames.apply(host), port);
         }
         SshSession jumpSession = connections.apply(jump).session();
-        return (host, port) -> JumpHostSocket.open(jumpSession, host, port, settings.connectTimeout());
+        return (host, port) -> JumpHostSocket.open(jumpSession, hostNames.apply(host), port, settings.connectTimeout());
     }
 }

@@ -12,6 +12,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.port.SecretStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,22 +21,16 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Resolves the user's login method to credentials. Anything missing is reported before connecting. */
 final class SshCredentialsProvider {
     private final SecretStore secrets;
     private final SshAgentLocator agentLocator;
-    private final Supplier<List<Path>> configuredCertificates;
+    private final OpenSshEnvironment environment;
 
-    /**
-     * Creates a provider.
-     *
-     * @param configuredCertificates returns the files that CertificateFile names in the user's ssh_config
-     */
-    SshCredentialsProvider(
-            SecretStore secrets, SshAgentLocator agentLocator, Supplier<List<Path>> configuredCertificates) {
-        this.configuredCertificates = configuredCertificates;
+    SshCredentialsProvider(SecretStore secrets, SshAgentLocator agentLocator, OpenSshEnvironment environment) {
+        this.environment = environment;
         this.secrets = secrets;
         this.agentLocator = agentLocator;
     }
@@ -45,7 +40,8 @@ final class SshCredentialsProvider {
             case SshAccess.Login.KeyFile key ->
                 new SshCredentials.Keys(withCertificates(loadDecrypted(key), certificateFiles(key)), false);
             case SshAccess.Login.Agent() ->
-                new SshCredentials.Keys(withCertificates(agentIdentities(), configuredCertificates.get()), true);
+                new SshCredentials.Keys(
+                        withCertificates(agentIdentities(access.host()), environment.configuredCertificates()), true);
             case SshAccess.Login.Password ignored ->
                 new SshCredentials.Password(findPassword(access)
                         .orElseThrow(() -> Problem.blocking(
@@ -56,7 +52,7 @@ final class SshCredentialsProvider {
     }
 
     private List<Path> certificateFiles(SshAccess.Login.KeyFile key) {
-        List<Path> files = new ArrayList<>(configuredCertificates.get());
+        List<Path> files = new ArrayList<>(environment.configuredCertificates());
         files.addFirst(PrivateKeyFile.certificateOf(key.path()));
         return files;
     }
@@ -98,17 +94,23 @@ final class SshCredentialsProvider {
         return Optional.ofNullable(access.sudoPassword()).flatMap(secrets::find);
     }
 
-    private IdentityRepository agentIdentities() throws ProblemException {
+    private IdentityRepository agentIdentities(String host) throws ProblemException {
         AgentConnector connector = agentLocator
-                .findRunning()
-                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_AGENT_MISSING, Map.of())
-                        .asException());
+                .findRunningFor(host)
+                .orElseThrow(() -> agentMissing(host).asException());
         IdentityRepository identities = new AgentIdentityRepository(connector);
         if (identities.getIdentities().isEmpty()) {
             throw Problem.blocking(ProblemCode.SSH_AGENT_EMPTY, Map.of("agent", connector.getName()))
                     .asException();
         }
         return identities;
+    }
+
+    private Problem agentMissing(String host) {
+        List<String> skipped = environment.loadConfig().skippedLines(host);
+        return Problem.blocking(
+                ProblemCode.SSH_AGENT_MISSING,
+                skipped.isEmpty() ? Map.of() : Map.of("code", "skipped", "found", String.join("; ", skipped)));
     }
 
     boolean isPassphraseProtected(SshAccess.Login.KeyFile file) throws ProblemException {
@@ -148,9 +150,11 @@ final class SshCredentialsProvider {
         return identities;
     }
 
-    /** Returns only the matching key from the agent, as ssh does when IdentityFile names a public key. */
+    /** Returns only the matching key from any configured agent, as ssh does when IdentityFile names a public key. */
     private IdentityRepository fromAgent(SshAccess.Login.KeyFile file, String publicKey) throws ProblemException {
-        Identity agentIdentity = agentLocator.findRunning().stream()
+        Identity agentIdentity = Stream.concat(
+                        Stream.of(""), environment.loadConfig().hosts().stream().map(SshHost::alias))
+                .flatMap(host -> agentLocator.findRunningFor(host).stream())
                 .flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream())
                 .filter(identity -> Base64.getEncoder()
                         .encodeToString(identity.getPublicKeyBlob())

@@ -40,7 +40,7 @@ final class KubeconfigTree {
         if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
             return parse(SKELETON + text);
         }
-        KubeconfigTree tree = new KubeconfigTree(YamlTree.parse(text, true));
+        KubeconfigTree tree = new KubeconfigTree(YamlTree.parseForEditing(text));
         String kind = scalarText(findValue(tree.root, "kind"));
         if (!kind.isEmpty() && !kind.equals("Config")) {
             throw new YamlReadException("kind", tree.root.getStartMark());

@@ -7,6 +7,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.KubeconfigStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.UserPaths;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,10 +45,11 @@ public final class LocalKubeconfigs implements KubeconfigStore {
     }
 
     LocalKubeconfigs(Map<String, String> env, Path home, Clock clock) {
-        this.file = Arrays.stream(env.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
-                .filter(part -> !part.isBlank())
+        // Windows keeps the quotes of set KUBECONFIG="...", which may enclose one entry or the whole list.
+        this.file = Arrays.stream(
+                        env.getOrDefault("KUBECONFIG", "").replace("\"", "").split(File.pathSeparator))
+                .flatMap(part -> UserPaths.tryParse(part, home).stream())
                 .findFirst()
-                .map(Path::of)
                 .orElse(home.resolve(".kube").resolve("config"));
         this.clock = clock;
     }
@@ -130,6 +132,8 @@ public final class LocalKubeconfigs implements KubeconfigStore {
 
     private static Problem unreadable(String path, YamlReadException error) {
         return Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", path))
-                .withDetail(error.line().map(line -> "line " + line).orElse(""));
+                .withDetail(error.line()
+                        .map(line -> "line " + line)
+                        .orElse(error.code().equals("large") ? error.reason() : ""));
     }
 }

@@ -22,6 +22,9 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * which then reads as absent.
  */
 final class PlanFileSection {
+    /** As in Docker Compose, top-level keys with this prefix are ignored, so that they can hold anchors. */
+    private static final String EXTENSION_PREFIX = "x-";
+
     private final String path;
     private final List<Problem> problems;
     private final Map<String, Node> values = new HashMap<>();
@@ -38,7 +41,7 @@ final class PlanFileSection {
             String key = YamlTree.key(tuple);
             if (allowed.contains(key)) {
                 values.put(key, tuple.getValueNode());
-            } else {
+            } else if (!(path.isEmpty() && key.startsWith(EXTENSION_PREFIX))) {
                 report(
                         tuple.getKeyNode(),
                         key,

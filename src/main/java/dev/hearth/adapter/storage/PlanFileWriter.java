@@ -26,6 +26,7 @@ import org.yaml.snakeyaml.resolver.Resolver;
 final class PlanFileWriter {
     private static final String HEADER =
             "# A cluster, as Hearth builds it: hearth apply THIS-FILE. No secret belongs in here.\n";
+    private static final char NO_BREAK_SPACE = 0xA0;
     private static final Resolver RESOLVER = new Resolver();
 
     private PlanFileWriter() {}
@@ -212,13 +213,14 @@ final class PlanFileWriter {
 
     /** Non-printable characters are written as escapes, because an editor or SnakeYAML would lose them. */
     private static boolean isPrintable(int character) {
-        return switch (Character.getType(character)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.UNASSIGNED -> false;
-            default -> true;
-        };
+        return character != NO_BREAK_SPACE
+                && switch (Character.getType(character)) {
+                    case Character.CONTROL,
+                            Character.FORMAT,
+                            Character.LINE_SEPARATOR,
+                            Character.PARAGRAPH_SEPARATOR,
+                            Character.UNASSIGNED -> false;
+                    default -> true;
+                };
     }
 }

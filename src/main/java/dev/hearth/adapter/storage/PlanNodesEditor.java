@@ -2,7 +2,6 @@
 package dev.hearth.adapter.storage;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,39 +18,33 @@ final class PlanNodesEditor {
     private PlanNodesEditor() {}
 
     /**
-     * Replaces the nodes and drops the accepted risks and remediations of removed nodes.
+     * Replaces the nodes and drops the accepted risks and remediations of removed nodes. Nodes that the text already
+     * has stay as they are written.
      *
      * @param draft supplies the nodes and the decisions about preflight findings, with file paths as they are written
      *     in the plan file; its other values are ignored
-     * @return the edited text, or empty if it would not parse to the expected draft
+     * @return the edited text, or nothing if the text has no list of nodes
      */
-    static Optional<String> replaceNodes(String text, ClusterDraft draft) throws YamlReadException {
-        ClusterDraft expected = PlanFileReader.read(YamlTree.parse(text))
-                .draft()
-                .withNodes(draft.nodes())
-                .withDecisions(draft.decisions());
-        MappingNode root = YamlTree.parse(text, true);
+    static List<String> replaceNodes(String text, ClusterDraft draft) throws YamlReadException {
+        List<String> names = PlanFileReader.read(YamlTree.parse(text)).draft().nodes().stream()
+                .map(ClusterDraft.Node::name)
+                .toList();
+        MaskedAliases document = new MaskedAliases(text);
+        MappingNode root = document.root();
         Optional<SequenceNode> list = findList(root, "nodes");
         if (list.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         List<Node> before = List.copyOf(list.get().getValue());
-        List<Node> after = new ArrayList<>();
-        for (ClusterDraft.Node node : draft.nodes()) {
-            after.add(before.stream()
-                    .filter(item -> nameOf(item).equals(node.name()))
-                    .findFirst()
-                    .orElseGet(() -> PlanFileWriter.node(node)));
-        }
         list.get().getValue().clear();
-        list.get().getValue().addAll(after);
+        for (ClusterDraft.Node node : draft.nodes()) {
+            int index = names.indexOf(node.name());
+            list.get().getValue().add(index < 0 ? PlanFileWriter.node(node) : before.get(index));
+        }
         retainIds(root, "accepted", draft.decisions().accepted());
         retainIds(root, "remediate", draft.decisions().remediations());
         retainIds(root, PlanFileKeys.REMEDIATE_ALIAS, draft.decisions().remediations());
-        String edited = YamlTree.toYaml(root);
-        return PlanFileReader.read(YamlTree.parse(edited)).draft().equals(expected)
-                ? Optional.of(edited)
-                : Optional.empty();
+        return List.of(document.toYaml());
     }
 
     private static void retainIds(MappingNode root, String key, Set<String> ids) {
@@ -68,17 +61,5 @@ final class PlanNodesEditor {
                 .filter(SequenceNode.class::isInstance)
                 .map(SequenceNode.class::cast)
                 .findFirst();
-    }
-
-    private static String nameOf(Node item) {
-        return item instanceof MappingNode mapping
-                ? mapping.getValue().stream()
-                        .filter(tuple -> YamlTree.key(tuple).equals("name"))
-                        .map(NodeTuple::getValueNode)
-                        .filter(ScalarNode.class::isInstance)
-                        .map(value -> ((ScalarNode) value).getValue())
-                        .findFirst()
-                        .orElse("")
-                : "";
     }
 }

@@ -8,6 +8,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraft.Platform;
 import dev.hearth.domain.cluster.ClusterDraft.Recovery;
 import dev.hearth.domain.cluster.ClusterDraft.Ssh;
+import dev.hearth.domain.input.PathSyntax;
 import dev.hearth.domain.platform.GitTarget;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -33,11 +34,14 @@ final class PlanPathResolver {
         return mapPaths(draft, this::relativize);
     }
 
-    private String resolve(String text) {
+    /** Makes a relative path absolute, and returns any other text unchanged. */
+    String resolve(String text) {
         try {
-            return isLocalPath(text) && !Path.of(text).isAbsolute()
-                    ? folder.resolve(text).normalize().toString()
-                    : text;
+            return PathSyntax.local()
+                    .parse(text)
+                    .filter(path -> isLocalPath(path) && !Path.of(path).isAbsolute())
+                    .map(path -> folder.resolve(path).normalize().toString())
+                    .orElse(text);
         } catch (InvalidPathException e) {
             return text;
         }
@@ -103,6 +107,14 @@ final class PlanPathResolver {
     }
 
     private static Ssh mapPaths(Ssh ssh, UnaryOperator<String> converter) {
-        return new Ssh(ssh.user(), ssh.port(), ssh.login(), converter.apply(ssh.key()), ssh.sudo(), ssh.jump());
+        // On Linux and macOS, a Windows path is not a relative one. It stays as written for the error message.
+        boolean foreign = PathSyntax.local() == PathSyntax.UNIX && PathSyntax.hasDrive(ssh.key());
+        return new Ssh(
+                ssh.user(),
+                ssh.port(),
+                ssh.login(),
+                foreign ? ssh.key() : converter.apply(ssh.key()),
+                ssh.sudo(),
+                ssh.jump());
     }
 }

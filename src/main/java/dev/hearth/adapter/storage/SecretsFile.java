@@ -7,6 +7,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,14 +17,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /** Reads the CLI's secrets file, a YAML mapping of names to values. Its content never appears in an error message. */
 public final class SecretsFile {
     /** The secret names that need no node prefix. Such a secret applies to every node that has no value of its own. */
     static final List<String> SHARED_NAMES = List.of("ssh-password", "sudo-password", "key-passphrase");
+
+    /** Matches a name and the tabs or no-break space that stand for the space after its colon. */
+    private static final Pattern SEPARATOR = Pattern.compile("(?m)^([a-z0-9./-]++:)(?:[ \\t]++|\\u00A0)");
+
+    private static final Pattern PASTED_EDGE =
+            Pattern.compile("(?s)[“„‘‚].*[”“’‘]|[\\p{Z}\\p{Cf}].*|.*[\\p{Z}\\p{Cf}]");
 
     private SecretsFile() {}
 
@@ -37,7 +50,12 @@ public final class SecretsFile {
         try {
             requireOwnerOnly(file);
             Map<SecretRef, Secret> secrets = new LinkedHashMap<>();
-            for (NodeTuple tuple : YamlTree.read(file).getValue()) {
+            TextFile content = TextFile.read(file);
+            String text = SEPARATOR.matcher(content.text()).replaceAll("$1 ");
+            Set<String> usedAnchors = YamlTree.findAliases(text).stream()
+                    .map(AliasEvent::getAnchor)
+                    .collect(Collectors.toSet());
+            for (NodeTuple tuple : YamlTree.parse(text).getValue()) {
                 String name = YamlTree.key(tuple);
                 Node value = tuple.getValueNode();
                 if (!name.matches("([a-z0-9][a-z0-9.-]*/)?[a-z0-9][a-z0-9-]*")) {
@@ -46,6 +64,7 @@ public final class SecretsFile {
                 if (!(value instanceof ScalarNode scalar) || YamlTree.isNull(value)) {
                     throw new YamlReadException("", value.getStartMark());
                 }
+                requireUnambiguous(scalar, content.guessedLines(), usedAnchors);
                 secrets.put(new SecretRef(name), Secret.of(scalar.getValue()));
             }
             return secrets;
@@ -59,6 +78,26 @@ public final class SecretsFile {
                             ? problem
                             : problem.withDetail(e.getClass().getSimpleName()),
                     e);
+        }
+    }
+
+    /** Rejects a value that might not be the secret that the user meant, because a secret is never corrected. */
+    private static void requireUnambiguous(ScalarNode value, Set<Integer> guessedLines, Set<String> usedAnchors)
+            throws YamlReadException {
+        Mark start = value.getStartMark();
+        boolean ascii = value.getValue().chars().allMatch(character -> character < 0x80);
+        if (!ascii
+                && IntStream.rangeClosed(start.getLine(), value.getEndMark().getLine())
+                        .anyMatch(guessedLines::contains)) {
+            throw new YamlReadException("", "encoding", start);
+        }
+        // YAML takes a first word that starts with ! or & as a tag or an anchor, and removes it from the value.
+        if (!value.getTag().startsWith(Tag.PREFIX)
+                || (value.getAnchor() != null && !usedAnchors.contains(value.getAnchor()))) {
+            throw new YamlReadException("", "indicator", start);
+        }
+        if (value.isPlain() && PASTED_EDGE.matcher(value.getValue()).matches()) {
+            throw new YamlReadException("", "pasted", start);
         }
     }
 

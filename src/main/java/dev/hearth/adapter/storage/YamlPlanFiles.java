@@ -2,17 +2,21 @@
 package dev.hearth.adapter.storage;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.SshAliases;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.ssh.SshConfig;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /**
@@ -20,16 +24,45 @@ import org.yaml.snakeyaml.nodes.MappingNode;
  * folder.
  */
 public final class YamlPlanFiles implements PlanFileStore {
+    private final Supplier<SshConfig> sshConfig;
+
+    /** Creates a store that knows no SSH host aliases. */
+    public YamlPlanFiles() {
+        this(SshConfig::empty);
+    }
+
+    /**
+     * Creates a store.
+     *
+     * @param sshConfig reads the user's SSH configuration; called only for a plan that has host names
+     */
+    public YamlPlanFiles(Supplier<SshConfig> sshConfig) {
+        this.sshConfig = sshConfig;
+    }
+
+    @Override
+    public ClusterDraft applySshAliases(ClusterDraft draft) {
+        return SshAliases.apply(draft, sshConfig, problem -> {});
+    }
+
     @Override
     public ReadResult read(Path file) throws ProblemException {
         try {
-            ReadResult result = read(YamlTree.read(file), file.toString());
-            return new ReadResult(new PlanPathResolver(file).resolve(result.draft()), result.problems());
+            return load(PlanTextRepair.repair(YamlTree.readText(file)), file);
         } catch (YamlReadException e) {
             throw new ProblemException(unreadable(file.toString(), e), e);
         } catch (IOException e) {
             throw new ProblemException(unreadable(file.toString(), YamlReadException.of(file, e)), e);
         }
+    }
+
+    /** Parses the text of a plan file, and resolves what it refers to: paths, CA files and SSH host aliases. */
+    private ReadResult load(String text, Path file) throws YamlReadException, ProblemException {
+        ReadResult result = read(YamlTree.parse(text), file.toString());
+        List<Problem> problems = new ArrayList<>(result.problems());
+        PlanPathResolver paths = new PlanPathResolver(file);
+        ClusterDraft draft = new CaFileLoader(paths, problems).load(paths.resolve(result.draft()));
+        return new ReadResult(SshAliases.apply(draft, sshConfig, problems::add), problems);
     }
 
     /** Replaces the file atomically and keeps its permissions. */
@@ -72,15 +105,20 @@ public final class YamlPlanFiles implements PlanFileStore {
                 PlanArgoCdEditor::enableHighAvailability);
     }
 
-    /** Edits the text of a plan file. Returns empty if the change cannot be made in place. */
+    /** Edits the text of a plan file. Returns the possible results, none of which has to be right. */
     @FunctionalInterface
     private interface TextEdit {
-        Optional<String> apply(String text) throws YamlReadException;
+        List<String> apply(String text) throws YamlReadException;
     }
 
     private boolean edit(Path file, ClusterDraft draft, TextEdit edit) throws ProblemException {
         try {
-            Optional<String> edited = edit.apply(YamlTree.readText(file));
+            String original = YamlTree.readText(file);
+            ClusterDraft expected = applySshAliases(new PlanPathResolver(file).resolve(draft));
+            Optional<String> edited = edit.apply(PlanTextRepair.repair(original)).stream()
+                    .filter(text -> loadsAs(expected, text, file))
+                    .findFirst()
+                    .map(text -> original.contains("\r\n") ? text.replace("\n", "\r\n") : text);
             if (edited.isEmpty()) {
                 write(draft, file);
                 return false;
@@ -94,6 +132,14 @@ public final class YamlPlanFiles implements PlanFileStore {
                     Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
                             .withDetail(e.toString()),
                     e);
+        }
+    }
+
+    private boolean loadsAs(ClusterDraft expected, String text, Path file) {
+        try {
+            return load(text, file).draft().equals(expected);
+        } catch (YamlReadException | ProblemException e) {
+            return false;
         }
     }
 

@@ -74,7 +74,7 @@ public final class YamlPreferencesStore implements PreferencesStore {
     private YamlSettingsDocument loadDocument() throws ProblemException {
         try {
             return Files.exists(file)
-                    ? YamlSettingsDocument.of(YamlTree.parse(YamlTree.readText(file), true))
+                    ? YamlSettingsDocument.of(YamlTree.parseForEditing(YamlTree.readText(file)))
                     : YamlSettingsDocument.empty();
         } catch (IOException e) {
             throw unreadable(e.toString());

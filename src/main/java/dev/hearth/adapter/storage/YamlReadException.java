@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.support.TextFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.reader.ReaderException;
 
 /**
  * Signals that text cannot be read as YAML, with the reason and location. The message may quote the text, so code that
@@ -29,8 +33,8 @@ final class YamlReadException extends Exception {
     /**
      * Creates the exception.
      *
-     * @param code selects the problem's message: {@code encoding}, {@code missing}, {@code denied}, {@code folder}, or
-     *     empty for the default
+     * @param code selects the problem's message, such as {@code missing}, {@code large} or {@code tab}; empty for the
+     *     default
      */
     YamlReadException(String reason, String code, @Nullable Mark mark) {
         super(reason);
@@ -40,6 +44,9 @@ final class YamlReadException extends Exception {
 
     /** Creates the exception for a file that cannot be opened. */
     static YamlReadException of(Path file, IOException cause) {
+        if (cause instanceof TextFile.TooLargeException) {
+            return new YamlReadException(String.valueOf(cause.getMessage()), "large", null);
+        }
         String code = cause instanceof NoSuchFileException
                 ? "missing"
                 : cause instanceof AccessDeniedException ? "denied" : Files.isDirectory(file) ? "folder" : "";
@@ -47,10 +54,22 @@ final class YamlReadException extends Exception {
     }
 
     /** Converts SnakeYAML's exception, without the snippet that it includes in its message. */
-    static YamlReadException of(MarkedYAMLException cause) {
-        String message = cause.getProblem() == null ? "no YAML" : cause.getProblem();
+    static YamlReadException of(YAMLException cause) {
+        if (cause instanceof MarkedYAMLException marked) {
+            String message = Objects.requireNonNullElse(marked.getProblem(), "not YAML");
+            String code = message.contains("(TAB)") ? "tab" : message.contains("escape") ? "escape" : "";
+            return new YamlReadException(
+                    message, code, marked.getProblemMark() == null ? marked.getContextMark() : marked.getProblemMark());
+        }
         return new YamlReadException(
-                message, cause.getProblemMark() == null ? cause.getContextMark() : cause.getProblemMark());
+                String.valueOf(cause.getMessage()).lines().findFirst().orElse("not YAML"),
+                cause instanceof ReaderException ? "binary" : "",
+                null);
+    }
+
+    /** Returns the code that selects the problem's message. */
+    String code() {
+        return code;
     }
 
     /** Returns the line number, starting at 1. */

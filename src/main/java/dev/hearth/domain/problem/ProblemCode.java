@@ -44,6 +44,8 @@ public enum ProblemCode {
     MANY_SERVERS,
     /** Arguments: {@code found} (the number of nodes), {@code required} (the limit). */
     TOO_MANY_NODES,
+    /** Arguments: {@code file}. */
+    CA_FILE_UNREADABLE,
     EVEN_SERVERS,
     /** Arguments: {@code nodes} (their number; for RESTART_UNCONFIRMED, the nodes that would be rebooted). */
     HIGH_AVAILABILITY_NODES,
@@ -101,6 +103,8 @@ public enum ProblemCode {
     /** Arguments: {@code path} (of the configuration or key file). */
     SSH_CONFIG_UNREADABLE,
     SSH_KEY_UNREADABLE,
+    /** Arguments: {@code found} (the line of the SSH configuration). */
+    SSH_CONFIG_SKIPPED,
     SSH_PASSPHRASE_MISSING,
     SSH_PASSPHRASE_WRONG,
     /** Arguments: {@code path} (of the key file), {@code found} (its permissions, as ls shows them). */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.ssh;
 
+import dev.hearth.domain.ssh.SshHostSettings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Parses the connection settings in an OpenSSH client configuration (ssh_config(5)). It supports Host with patterns,
- * Match with all, host and originalhost, Include, HostName, User, Port, IdentityFile, IdentityAgent, ProxyJump and
- * ProxyCommand. For each keyword the first value wins.
+ * Match without exec and localnetwork, Include, HostName, User, Port, IdentityFile, IdentityAgent, CertificateFile,
+ * ProxyJump and ProxyCommand. For each keyword the first value wins.
  */
 public final class SshConfig {
     /** The same limit as OpenSSH (readconf.c, READCONF_MAX_DEPTH). */
@@ -62,6 +63,10 @@ public final class SshConfig {
         this.localSystem = localSystem;
     }
 
+    public static SshConfig empty() {
+        return new SshConfig(pattern -> List.of());
+    }
+
     public static SshConfig parse(String text, LocalSystem localSystem) {
         SshConfig config = new SshConfig(localSystem);
         config.read(text, List.of(), 0);
@@ -86,14 +91,33 @@ public final class SshConfig {
         return includeDepthExceeded;
     }
 
-    /** Returns the agent socket that applies to all hosts, or empty if the one from the environment applies. */
-    public Optional<String> agentSocket() {
-        SshTokenExpander tokens = new SshTokenExpander(resolveEndpoint(""), "", localSystem);
-        return firstValue("", "", "identityagent")
+    /** Returns the settings of a name that a Host line lists or that HostName replaces. */
+    public Optional<SshHost> findAlias(String name) {
+        return Optional.of(resolve(name))
+                .filter(host -> !host.host().equals(name) || aliases.stream().anyMatch(name::equalsIgnoreCase));
+    }
+
+    /** Returns the lines that ssh might use to reach a host, but that Hearth skips because they run a command. */
+    public List<String> skippedLines(String alias) {
+        List<String> lines = new ArrayList<>(settingsFor(alias).skippedLines());
+        if (resolve(alias).usesProxyCommand()) {
+            lines.add("ProxyCommand");
+        }
+        return List.copyOf(lines);
+    }
+
+    /**
+     * Returns the IdentityAgent of a host, or empty if the agent from the environment applies.
+     *
+     * @param alias empty for the agent that applies to all hosts
+     */
+    public Optional<String> agentSocket(String alias) {
+        SshHostSettings host = settingsFor(alias);
+        return host.first("identityagent")
                 .filter(text -> !text.equalsIgnoreCase("none") && !text.equals("SSH_AUTH_SOCK"))
                 .flatMap(text -> text.matches("\\$\\w+")
                         ? localSystem.environmentVariable(text.substring(1))
-                        : tokens.expandPath(text));
+                        : tokensFor(host).expandPath(text));
     }
 
     /**
@@ -102,7 +126,7 @@ public final class SshConfig {
      */
     public List<String> certificateFiles() {
         return Stream.concat(Stream.of(""), aliases.stream())
-                .map(alias -> new SshTokenExpander(resolveEndpoint(alias), "", localSystem))
+                .map(alias -> tokensFor(settingsFor(alias)))
                 .flatMap(tokens -> settings.stream()
                         .filter(setting -> setting.keyword().equals("certificatefile"))
                         .flatMap(setting -> tokens.expandPath(setting.value()).stream()))
@@ -112,15 +136,14 @@ public final class SshConfig {
 
     /** Returns the connection settings for an alias. */
     SshHost resolve(String alias) {
-        SshHost endpoint = resolveEndpoint(alias);
-        SshTokenExpander tokens = new SshTokenExpander(
-                endpoint, firstValue(alias, endpoint.host(), "hostkeyalias").orElse(""), localSystem);
-        Optional<String> jump = firstValue(alias, endpoint.host(), "proxyjump")
+        SshHostSettings host = settingsFor(alias);
+        SshHost endpoint = host.endpoint();
+        Optional<String> jump = host.first("proxyjump")
                 .filter(text -> !text.equalsIgnoreCase("none"))
-                .map(tokens::expandProxyJump);
+                .map(tokensFor(host)::expandProxyJump);
         // As in OpenSSH, whichever of ProxyJump and ProxyCommand comes first wins.
         boolean usesProxyCommand = jump.isEmpty()
-                && firstValue(alias, endpoint.host(), "proxycommand")
+                && host.first("proxycommand")
                         .filter(text -> !text.equalsIgnoreCase("none"))
                         .isPresent();
         return new SshHost(
@@ -128,32 +151,30 @@ public final class SshConfig {
                 endpoint.host(),
                 endpoint.user(),
                 endpoint.port(),
-                findIdentityFile(alias, endpoint.host(), tokens),
+                findIdentityFile(host),
                 jump.map(this::resolveJumpHost).orElse(""),
                 usesProxyCommand);
     }
 
-    /** Returns the host, user and port of an alias, without key or proxy settings. */
-    private SshHost resolveEndpoint(String alias) {
-        String host = firstValue(alias, alias, "hostname")
-                .map(name -> SshTokenExpander.expandHostName(name, alias))
-                .orElse(alias);
-        return new SshHost(
-                alias,
-                host,
-                firstValue(alias, host, "user").orElse(""),
-                firstValue(alias, host, "port").orElse(""),
-                "",
-                "",
-                false);
+    private SshHostSettings settingsFor(String alias) {
+        return new SshHostSettings(
+                settings, alias, localSystem.resolveToken('u').orElse(""));
+    }
+
+    private SshTokenExpander tokensFor(SshHostSettings host) {
+        return new SshTokenExpander(host.endpoint(), host.first("hostkeyalias").orElse(""), localSystem);
+    }
+
+    private List<String> paths(SshHostSettings host, String keyword) {
+        return host.all(keyword)
+                .filter(path -> !path.equalsIgnoreCase("none"))
+                .flatMap(path -> tokensFor(host).expandPath(path).stream())
+                .toList();
     }
 
     /** Returns the first identity file that exists, or else the first one listed. OpenSSH tries all of them. */
-    private String findIdentityFile(String alias, String host, SshTokenExpander tokens) {
-        List<String> paths = values(alias, host, "identityfile")
-                .filter(path -> !path.equalsIgnoreCase("none"))
-                .flatMap(path -> tokens.expandPath(path).stream())
-                .toList();
+    private String findIdentityFile(SshHostSettings host) {
+        List<String> paths = paths(host, "identityfile");
         return paths.stream()
                 .filter(localSystem::fileExists)
                 .findFirst()
@@ -172,7 +193,7 @@ public final class SshConfig {
         if (!aliases.contains(specified.host())) {
             return withoutScheme;
         }
-        SshHost resolved = resolveEndpoint(specified.host());
+        SshHost resolved = settingsFor(specified.host()).endpoint();
         return new SshHost(
                         "",
                         resolved.host(),
@@ -182,17 +203,6 @@ public final class SshConfig {
                         "",
                         false)
                 .destination();
-    }
-
-    private Optional<String> firstValue(String alias, String host, String keyword) {
-        return values(alias, host, keyword).findFirst();
-    }
-
-    private Stream<String> values(String alias, String host, String keyword) {
-        return settings.stream()
-                .filter(setting -> setting.keyword().equals(keyword)
-                        && setting.blocks().stream().allMatch(block -> block.appliesTo(alias, host)))
-                .map(Setting::value);
     }
 
     private void read(String text, List<SshConfigBlock> enclosing, int depth) {
@@ -210,8 +220,8 @@ public final class SshConfig {
                     values.stream().filter(SshConfigBlock::isLiteral).forEach(aliases::add);
                 }
                 case "match" -> {
-                    blocks = nest(enclosing, SshConfigBlock.forMatch(values));
-                    if (!SshConfigBlock.canEvaluate(values)) {
+                    blocks = nest(enclosing, SshConfigBlock.forMatch(line.strip(), values));
+                    if (!blocks.getLast().skippedLine().isEmpty()) {
                         unsupportedMatches.add(line.strip());
                     }
                 }
@@ -238,6 +248,4 @@ public final class SshConfig {
         all.add(block);
         return List.copyOf(all);
     }
-
-    private record Setting(List<SshConfigBlock> blocks, String keyword, String value) {}
 }

@@ -5,62 +5,66 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
-/** The conditions of a Host or Match block. The block applies if all of them match. */
-record SshConfigBlock(List<Condition> conditions) {
-    /** A single condition of a block. */
-    interface Condition {
-        /**
-         * Returns whether the condition matches.
-         *
-         * @param alias the name as entered
-         * @param host the name after HostName substitution
-         */
-        boolean appliesTo(String alias, String host);
-    }
+/**
+ * The conditions of a Host or Match block.
+ *
+ * @param conditions those that Hearth can evaluate
+ * @param skippedLine the Match line if it has any other criterion, such as {@code exec}; otherwise empty
+ * @param requestsFinalPass whether it has the criterion {@code final}, which makes ssh read the file a second time
+ */
+record SshConfigBlock(List<Predicate<Target>> conditions, String skippedLine, boolean requestsFinalPass) {
+    /**
+     * What is known about a connection when ssh reaches a block.
+     *
+     * @param alias the name as entered
+     * @param host the name after HostName substitution
+     */
+    record Target(String alias, String host, String user, String localUser, String tag, boolean finalPass) {}
 
-    boolean appliesTo(String alias, String host) {
-        return conditions.stream().allMatch(condition -> condition.appliesTo(alias, host));
+    /** Returns whether all conditions that Hearth can evaluate match. */
+    boolean matches(Target target) {
+        return conditions.stream().allMatch(condition -> condition.test(target));
     }
 
     static SshConfigBlock forHost(List<String> patterns) {
-        return new SshConfigBlock(List.of((alias, host) -> matches(patterns, alias)));
+        return new SshConfigBlock(
+                List.of(target -> matches(patterns, target.finalPass() ? target.host() : target.alias())), "", false);
     }
 
-    /**
-     * Returns whether Hearth can evaluate all criteria of a Match line. It cannot evaluate {@code exec}, {@code user}
-     * and {@code canonical} without running ssh.
-     */
-    static boolean canEvaluate(List<String> arguments) {
-        return IntStream.range(0, arguments.size())
-                .filter(index -> index % 2 == 0)
-                .mapToObj(arguments::get)
-                .map(word -> word.toLowerCase(Locale.ROOT).replaceFirst("^!", ""))
-                .allMatch(List.of("all", "host", "originalhost")::contains);
-    }
-
-    /** Parses a Match line. Criteria that cannot be evaluated never match. */
-    static SshConfigBlock forMatch(List<String> arguments) {
-        List<Condition> all = new ArrayList<>();
+    static SshConfigBlock forMatch(String line, List<String> arguments) {
+        List<Predicate<Target>> all = new ArrayList<>();
+        String skippedLine = "";
+        boolean requestsFinalPass = false;
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
             String word = rest.next().toLowerCase(Locale.ROOT);
             boolean negated = word.startsWith("!");
             String criterion = negated ? word.substring(1) : word;
-            if (criterion.equals("all")) {
-                continue;
-            }
-            List<String> patterns = rest.hasNext() ? List.of(rest.next().split(",")) : List.of();
-            all.add(
-                    switch (criterion) {
-                        case "host" -> (alias, host) -> negated != matches(patterns, host);
-                        case "originalhost" -> (alias, host) -> negated != matches(patterns, alias);
-                        default -> (alias, host) -> false;
-                    });
+            boolean hasPatterns = !List.of("all", "canonical", "final").contains(criterion) && rest.hasNext();
+            List<String> patterns = hasPatterns ? List.of(rest.next().split(",")) : List.of();
+            requestsFinalPass |= criterion.equals("final");
+            Optional<Predicate<Target>> condition = toCondition(criterion, patterns);
+            condition.map(test -> negated ? test.negate() : test).ifPresent(all::add);
+            skippedLine = condition.isEmpty() ? line : skippedLine;
         }
-        return new SshConfigBlock(List.copyOf(all));
+        return new SshConfigBlock(List.copyOf(all), skippedLine, requestsFinalPass);
+    }
+
+    private static Optional<Predicate<Target>> toCondition(String criterion, List<String> patterns) {
+        return switch (criterion) {
+            case "all" -> Optional.of(target -> true);
+            case "canonical", "final" -> Optional.of(Target::finalPass);
+            case "host" -> Optional.of(target -> matches(patterns, target.host()));
+            case "originalhost" -> Optional.of(target -> matches(patterns, target.alias()));
+            case "user" -> Optional.of(target -> matches(patterns, target.user()));
+            case "localuser" -> Optional.of(target -> matches(patterns, target.localUser()));
+            case "tagged" -> Optional.of(target -> matches(patterns, target.tag()));
+            default -> Optional.empty();
+        };
     }
 
     /** Returns whether the pattern names a single host, without wildcards or negation. */
@@ -88,6 +92,8 @@ record SshConfigBlock(List<Condition> conditions) {
                             case '?' -> ".";
                             default -> Pattern.quote(Character.toString(character));
                         }));
-        return name.matches(regex.toString());
+        return Pattern.compile(regex.toString(), Pattern.CASE_INSENSITIVE)
+                .matcher(name)
+                .matches();
     }
 }

@@ -39,7 +39,7 @@ final class SshConfigTokenizer {
                 inToken = true;
             } else if (character == '#' && !inToken) {
                 break;
-            } else if (Character.isWhitespace(character)) {
+            } else if (Character.isWhitespace(character) || Character.isSpaceChar(character)) {
                 inToken = finishToken(tokens, token, inToken);
             } else {
                 token.append(character);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.ssh;
 
+import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.network.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,7 @@ public record SshHostList(List<SshHost> hosts, List<InvalidLine> invalidLines) {
     public static SshHostList parse(String text) {
         List<SshHost> hosts = new ArrayList<>();
         List<InvalidLine> invalidLines = new ArrayList<>();
-        List<String> lines = text.lines().map(String::strip).toList();
+        List<String> lines = text.lines().map(PastedText::clean).toList();
         for (int index = 0; index < lines.size(); index++) {
             int number = index + 1;
             String line = lines.get(index);

@@ -76,7 +76,7 @@ abstract class AbstractSshTest {
                 folder.resolve("known_hosts"),
                 settings,
                 agentLocator,
-                new OpenSshEnvironment(folder, agentLocator)::configuredCertificates));
+                new OpenSshEnvironment(folder, agentLocator)));
     }
 
     <T extends AutoCloseable> T closeAfterTest(T resource) {

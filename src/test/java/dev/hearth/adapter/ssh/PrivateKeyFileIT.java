@@ -76,8 +76,8 @@ class PrivateKeyFileIT {
     @TempDir
     private Path folder;
 
-    private final SshCredentialsProvider credentialsProvider =
-            new SshCredentialsProvider(new EmptySecretStore(), Optional::empty, java.util.List::of);
+    private final SshCredentialsProvider credentialsProvider = new SshCredentialsProvider(
+            new EmptySecretStore(), Optional::empty, new OpenSshEnvironment(Path.of("no-such-home"), Optional::empty));
 
     private Path writeKeyFile(String text) throws IOException {
         return Files.writeString(folder.resolve("key"), text);

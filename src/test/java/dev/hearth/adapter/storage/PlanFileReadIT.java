@@ -55,7 +55,7 @@ class PlanFileReadIT {
               provider: route53
               route53: {access-key-id: AKIAIOSFODNN7EXAMPLE, zone: Z0123456789ABC, region: eu-central-1}
               rfc2136: {server: "ns1.example.com:5353", key-name: hearth., algorithm: hmac-sha256}
-            git: {kind: ssh, place: "git@git.home:home.git", branch: main, key: deploy, user: ann, ca: PEM}
+            git: {kind: ssh, place: "git@git.home:home.git", branch: main, key: deploy, user: ann, ca: -----PEM}
             recovery: {file: kit.age, kept-at: USB stick}
             services:
               - {name: nas, address: 192.168.5.30, port: 5000, scheme: https}
@@ -67,7 +67,7 @@ class PlanFileReadIT {
               registries: {ghcr.io: [http://192.168.5.1:5000], "*": []}
               acme-staging: https://ca.home/staging
               acme-production: https://ca.home/production
-              acme-ca: PEM
+              acme-ca: -----PEM
             accepted: [node1/res.mem]
             mend: [node2/old.vip]
             """;
@@ -117,7 +117,7 @@ class PlanFileReadIT {
                                 "main",
                                 folder.resolve("deploy").toString(),
                                 "ann",
-                                "PEM"),
+                                "-----PEM"),
                         new ClusterDraft.Recovery(folder.resolve("kit.age").toString(), "USB stick", ""),
                         List.of(new ClusterDraft.Service("nas", "192.168.5.30", "5000", "https")),
                         "no"),
@@ -126,7 +126,7 @@ class PlanFileReadIT {
                         folder.resolveSibling("releases.yaml").toString(),
                         "keep",
                         new TreeMap<>(java.util.Map.of("ghcr.io", List.of("http://192.168.5.1:5000"), "*", List.of())),
-                        new ClusterDraft.Acme("https://ca.home/staging", "https://ca.home/production", "PEM")),
+                        new ClusterDraft.Acme("https://ca.home/staging", "https://ca.home/production", "-----PEM")),
                 new PreflightDecisions(Set.of("node1/res.mem"), Set.of("node2/old.vip")));
         assertEquals(List.of(), result.problems());
         assertEquals(draft, result.draft());
@@ -230,7 +230,6 @@ class PlanFileReadIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             name: home~\tvip: x                  | 2 | 1
-            network:~\tvip: 1.2.3.4              | 2 | 1
             name: [home                          | 1 | 12
             name: "home                          | 1 | 12
             name: home~name: other               | 2 | 1
@@ -240,8 +239,7 @@ class PlanFileReadIT {
             - name: home                         | 1 | 1
             just words                           | 1 | 1
             ? [a, b]~: c                         | 1 | 3
-            a: &x [1]~b: *x                      | 2 | 4
-            a: &x {b: *x}                        | 1 | 11
+            a: &x {b: *x}                        | 1 | 8
             name: home~  vip: x                  | 2 | 6
             """)
     void reportsPositionOfYamlError(String text, int line, int column) {
@@ -259,7 +257,7 @@ class PlanFileReadIT {
     void rejectsEmptyBinaryAndOversizedFiles() throws Exception {
         byte[] randomBytes = new byte[10 << 20];
         new java.util.Random(1).nextBytes(randomBytes);
-        assertEquals((10 << 20) + " bytes", assertUnreadable(randomBytes).args().get("found"));
+        assertEquals("large", assertUnreadable(randomBytes).args().get("code"));
         assertUnreadable(java.util.Arrays.copyOf(randomBytes, 1000));
         assertUnreadable(new byte[0]);
         assertUnreadable("# only a comment\n".getBytes(StandardCharsets.UTF_8));
@@ -280,13 +278,6 @@ class PlanFileReadIT {
     }
 
     @Test
-    void reportsPositionOfInvalidUtf8() throws Exception {
-        Problem problem = assertUnreadable("name: home\n# Küche\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals("encoding", problem.args().get("code"));
-        assertEquals(plan() + ":2:4", problem.args().get("place"));
-    }
-
-    @Test
     void rejectsBillionLaughsWithoutExpandingAliases() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [lol, lol, lol, lol, lol, lol, lol, lol, lol]\n");
         for (int i = 1; i < 10; i++) {
@@ -294,10 +285,10 @@ class PlanFileReadIT {
                     .formatted(i, i, String.join(", ", java.util.Collections.nCopies(9, "*a" + (i - 1)))));
         }
         assertEquals(
-                "2",
+                "aliases",
                 assertUnreadable(bomb.toString().getBytes(StandardCharsets.UTF_8))
                         .args()
-                        .get("line"));
+                        .get("code"));
     }
 
     @Test

@@ -188,8 +188,7 @@ class SshConfigTest {
                 parsed.resolve("gate").jump(),
                 "resolution terminates for two hosts that are each other's jump host");
         assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), parsed.resolve("pi3"));
-        assertEquals(
-                List.of("Match !host pi3 user bob", "match exec \"test -e /tmp/away\""), parsed.unsupportedMatches());
+        assertEquals(List.of("match exec \"test -e /tmp/away\""), parsed.unsupportedMatches());
     }
 
     @Test
@@ -250,7 +249,7 @@ class SshConfigTest {
                     SshConfig.parse(
                                     "Host pi\nIdentityAgent /of/pi\nHost *\nIdentityAgent " + agent[0] + "\n",
                                     localSystem)
-                            .agentSocket()
+                            .agentSocket("")
                             .orElse(""));
         }
     }

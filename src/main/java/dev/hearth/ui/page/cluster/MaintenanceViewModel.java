@@ -19,12 +19,12 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.SecretStore;
+import dev.hearth.support.UserPaths;
 import dev.hearth.ui.draft.MissingInputProblems;
 import dev.hearth.ui.dryrun.DryRunTask.PlanSupplier;
 import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -181,8 +181,7 @@ public final class MaintenanceViewModel {
                 () -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty());
             case UNINSTALL -> () -> useCases.uninstall().plan(spec);
             case DRILL -> () -> useCases.testFailover().plan(spec);
-            case KIT_CHECK ->
-                recoveryKitCheckFactory(spec, Path.of(recoveryKitPath.get().strip()), passphrase.get());
+            case KIT_CHECK -> recoveryKitCheckFactory(spec, recoveryKitPath.get(), passphrase.get());
             case REPAIR -> () -> useCases.repair().plan(spec);
             case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
             case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
@@ -197,12 +196,13 @@ public final class MaintenanceViewModel {
      * be wrong or valid only for an old copy of the kit, so it must not replace the passphrase that encrypts the next
      * recovery kit.
      */
-    private PlanSupplier recoveryKitCheckFactory(ClusterSpec spec, Path file, String enteredPassphrase) {
+    private PlanSupplier recoveryKitCheckFactory(ClusterSpec spec, String file, String enteredPassphrase) {
         if (enteredPassphrase.isEmpty()) {
-            return () -> useCases.checkRecoveryKit().plan(spec, file, SecretRef.recoveryPassphrase());
+            return () ->
+                    useCases.checkRecoveryKit().plan(spec, UserPaths.parseField(file), SecretRef.recoveryPassphrase());
         }
         secretStore.put(SecretRef.checkPassphrase(), Secret.of(enteredPassphrase));
-        return () -> useCases.checkRecoveryKit().plan(spec, file, SecretRef.checkPassphrase());
+        return () -> useCases.checkRecoveryKit().plan(spec, UserPaths.parseField(file), SecretRef.checkPassphrase());
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
+import dev.hearth.support.UserPaths;
 import dev.hearth.ui.clusterimport.ClusterImportWorkflow;
 import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.hostkey.HostKeyConfirmation;
@@ -83,9 +84,9 @@ public final class RecoveryKitImportViewModel implements ImportMethodViewModel {
     @Override
     public void lookUp() {
         if (canInspect()) {
-            Path path = Path.of(file.get().strip());
+            String path = file.get();
             Secret secret = Secret.of(passphrase.get());
-            inspection.load(() -> readKit(path, secret));
+            inspection.load(() -> readKit(UserPaths.parseField(path), secret));
         }
     }
 
