@@ -4,7 +4,6 @@ package dev.hearth.port;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.ProblemException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** A Linux machine that is accessed over SSH. Implementations are thread-safe. */
 public interface RemoteHost {
@@ -18,12 +17,6 @@ public interface RemoteHost {
      *     COMMAND_TIMEOUT, SUDO_PASSWORD_WRONG, SUDO_PASSWORD_MISSING, SUDO_NOT_ALLOWED
      */
     CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException;
-
-    /**
-     * Announces commands that will be run soon, so that an implementation can batch them with the next one. This is
-     * only a hint.
-     */
-    default void prefetch(List<RemoteCommand> commands) {}
 
     /**
      * Uploads a file as root: it is written under a temporary name, verified against its SHA-256 on the machine, and

@@ -7,7 +7,6 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.execution.WriteLock;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.node.CommandBatch;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
@@ -16,7 +15,6 @@ import dev.hearth.port.SshHostKey;
 import dev.hearth.port.TransferListener;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +39,6 @@ final class CachingRemoteHosts implements RemoteHosts {
     private final AtomicInteger activeRuns = new AtomicInteger();
     private final AtomicInteger writingRuns = new AtomicInteger();
     private final Map<CacheKey, CacheEntry> cache = new ConcurrentHashMap<>();
-    private final Map<SshAccess, List<RemoteCommand>> expectedCommands = new ConcurrentHashMap<>();
 
     private record CacheKey(SshAccess access, RemoteCommand command) {}
 
@@ -73,11 +70,6 @@ final class CachingRemoteHosts implements RemoteHosts {
         }
 
         @Override
-        public void prefetch(List<RemoteCommand> commands) {
-            owner.expectedCommands.put(access(), commands);
-        }
-
-        @Override
         public void upload(Path source, String target, String mode, String sha256, TransferListener transfer)
                 throws ProblemException, InterruptedException {
             host.upload(source, target, mode, sha256, transfer);
@@ -94,7 +86,7 @@ final class CachingRemoteHosts implements RemoteHosts {
      */
     RunScope beginRun() {
         activeRuns.incrementAndGet();
-        clearCache();
+        cache.clear();
         return new RunScope();
     }
 
@@ -120,7 +112,7 @@ final class CachingRemoteHosts implements RemoteHosts {
             if (!writing && !ended) {
                 writing = true;
                 writingRuns.incrementAndGet();
-                clearCache();
+                cache.clear();
             }
         }
 
@@ -129,66 +121,27 @@ final class CachingRemoteHosts implements RemoteHosts {
             if (entry.event() instanceof RunEvent.RunEnded) {
                 ended = true;
                 activeRuns.decrementAndGet();
-                clearCache();
+                cache.clear();
                 writingRuns.addAndGet(writing ? -1 : 0);
             }
         }
-    }
-
-    private void clearCache() {
-        cache.clear();
-        expectedCommands.clear();
     }
 
     private CommandResult run(RemoteHost host, RemoteCommand command) throws ProblemException, InterruptedException {
         if (activeRuns.get() == 0 || writingRuns.get() > 0 || command.input() != null) {
             return host.run(command);
         }
-        CacheEntry cacheEntry = entryFor(host, command);
+        CacheEntry cacheEntry = cache.computeIfAbsent(new CacheKey(host.access(), command), key -> new CacheEntry());
         cacheEntry.lock.lockInterruptibly();
         try {
             CommandResult cached = cacheEntry.getIfValid();
             if (cached == null) {
-                List<RemoteCommand> upcoming = expectedCommands.remove(host.access());
-                cached =
-                        upcoming != null && command.runAsRoot() ? runBatch(host, command, upcoming) : host.run(command);
+                cached = host.run(command);
                 cacheEntry.store(cached);
             }
             return cached;
         } finally {
             cacheEntry.lock.unlock();
-        }
-    }
-
-    private CacheEntry entryFor(RemoteHost host, RemoteCommand command) {
-        return cache.computeIfAbsent(new CacheKey(host.access(), command), key -> new CacheEntry());
-    }
-
-    /**
-     * Runs a command in one batch with others and caches their results.
-     *
-     * @param upcoming the commands to include, except those that are already in progress
-     */
-    private CommandResult runBatch(RemoteHost host, RemoteCommand command, List<RemoteCommand> upcoming)
-            throws ProblemException, InterruptedException {
-        List<RemoteCommand> commands = new ArrayList<>(List.of(command));
-        List<CacheEntry> lockedEntries = new ArrayList<>();
-        try {
-            for (RemoteCommand other : upcoming) {
-                CacheEntry cacheEntry = entryFor(host, other);
-                if (!cacheEntry.lock.isHeldByCurrentThread() && cacheEntry.lock.tryLock()) {
-                    lockedEntries.add(cacheEntry);
-                    commands.add(other);
-                }
-            }
-            CommandBatch batch = CommandBatch.of(commands);
-            List<CommandResult> results = batch.splitResults(host.run(batch.toCommand()));
-            for (int i = 1; i < results.size(); i++) {
-                lockedEntries.get(i - 1).store(results.get(i));
-            }
-            return results.isEmpty() ? host.run(command) : results.getFirst();
-        } finally {
-            lockedEntries.forEach(cacheEntry -> cacheEntry.lock.unlock());
         }
     }
 

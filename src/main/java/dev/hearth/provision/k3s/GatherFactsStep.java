@@ -16,25 +16,19 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
-import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
-import dev.hearth.node.NodeCommands;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.port.RemoteCommand;
 import dev.hearth.provision.cluster.ClusterIdentityCheck;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
-import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Gathers all facts that later steps need from a node in one round trip, and rejects a node that belongs to another
@@ -71,7 +65,6 @@ final class GatherFactsStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeClient shell = ports.shell(node);
-        shell.host().prefetch(upcomingCommands());
         NodeFacts facts = shell.collectBriefFacts(spec.addresses().vip());
         Optional<Problem> blocker = findBlocker(facts);
         if (blocker.isPresent()) {
@@ -87,22 +80,6 @@ final class GatherFactsStep implements Step, ScriptExportable {
                 + " GiB";
         return new ProbeResult.Satisfied(
                 StepOutputs.of(OutputKeys.facts(node.name()), facts), LocalizableMessage.verbatim(evidence));
-    }
-
-    /** Returns the commands that the next steps will run on the node. Cluster-wide steps use the first server. */
-    private List<RemoteCommand> upcomingCommands() {
-        String unit = NodeConfigs.unitName(node);
-        Stream<RemoteCommand> nodeCommands = Stream.of(
-                NodeCommands.readFile(K3sPaths.SYSCTL),
-                NodeCommands.readFile(K3sPaths.REGISTRIES),
-                NodeCommands.readFile(K3sPaths.CONFIG),
-                NodeCommands.unitState(unit),
-                NodeCommands.k3sProcess(unit));
-        Stream<String> credentials = node.equals(spec.firstServer())
-                ? Stream.of(K3sPaths.KUBECONFIG, K3sPaths.TOKEN, K3sPaths.AGENT_TOKEN)
-                : Stream.of();
-        return Stream.concat(nodeCommands, credentials.map(NodeCommands::readFile))
-                .toList();
     }
 
     private Optional<Problem> findBlocker(NodeFacts facts) throws ProblemException, InterruptedException {

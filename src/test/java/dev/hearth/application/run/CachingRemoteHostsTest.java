@@ -31,12 +31,9 @@ class CachingRemoteHostsTest {
     private static final SshAccess NODE =
             new SshAccess("192.168.5.11", 22, "homelab", new SshAccess.Login.Agent(), null, null);
     private static final RemoteCommand UNIT = RemoteCommand.of("unit-state", "systemctl", "show", "k3s");
-    private static final RemoteCommand OTHER =
-            RemoteCommand.of("read-file", "cat").asRoot();
 
     private final List<RemoteCommand> executed = new ArrayList<>();
     private boolean disconnected;
-    private int maxBatchResults = Integer.MAX_VALUE;
     private final CachingRemoteHosts hosts =
             new CachingRemoteHosts(new ForwardingRemoteHosts(IdleHomelab.ADAPTERS.hosts()) {
                 @Override
@@ -59,42 +56,13 @@ class CachingRemoteHostsTest {
                 throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", NODE.host()))
                         .asException();
             }
-            return resultFor(command);
+            return new CommandResult(0, String.valueOf(executed.size()), "");
         }
 
         @Override
         public void upload(Path source, String target, String mode, String sha256, TransferListener listener) {
             throw new AssertionError("unexpected upload to " + target);
         }
-    }
-
-    /**
-     * Returns the command's sequence number. In a batch, each command up to the configured limit gets its own number.
-     */
-    private CommandResult resultFor(RemoteCommand command) {
-        String number = String.valueOf(executed.size());
-        if (command.input() == null) {
-            return new CommandResult(0, number, "");
-        }
-        String[] markers = command.input()
-                .revealText()
-                .lines()
-                .filter(line -> line.endsWith(" $?"))
-                .map(line -> line.split(" ", -1)[3])
-                .limit(maxBatchResults)
-                .toArray(String[]::new);
-        StringBuilder out = new StringBuilder();
-        StringBuilder err = new StringBuilder();
-        for (int i = 0; i < markers.length; i++) {
-            out.append(number)
-                    .append('.')
-                    .append(i)
-                    .append('\n')
-                    .append(markers[i])
-                    .append(" 0\n");
-            err.append('\n').append(markers[i]).append('\n');
-        }
-        return new CommandResult(0, out.length() == 0 ? number : out.toString(), err.toString());
     }
 
     private String stdoutOf(RemoteCommand command) throws ProblemException, InterruptedException {
@@ -173,33 +141,5 @@ class CachingRemoteHostsTest {
         assertThrows(ProblemException.class, () -> stdoutOf(UNIT));
         disconnected = false;
         assertEquals("4", stdoutOf(UNIT));
-    }
-
-    @Test
-    void batchesExpectedCommandsWithFirstQuery() throws Exception {
-        RemoteCommand facts = RemoteCommand.of("survey", "sh").asRoot();
-        hosts.beginRun();
-        hosts.connect(NODE).prefetch(List.of(UNIT.asRoot(), OTHER));
-        assertEquals("1.0", stdoutOf(facts));
-        assertEquals(List.of("1.1", "1.2", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER), stdoutOf(UNIT)));
-        assertEquals("survey", executed.getFirst().name());
-    }
-
-    @Test
-    void rerunsCommandsMissingFromBatchResult() throws Exception {
-        hosts.beginRun();
-        maxBatchResults = 1;
-        hosts.connect(NODE).prefetch(List.of(OTHER));
-        assertEquals(List.of("1.0", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER)));
-        maxBatchResults = 0;
-        hosts.connect(NODE).prefetch(List.of(OTHER));
-        assertEquals("4", stdoutOf(RemoteCommand.of("survey", "sh").asRoot()));
-    }
-
-    @Test
-    void doesNotBatchWhileWriting() throws Exception {
-        beginWritingRun();
-        hosts.connect(NODE).prefetch(List.of(OTHER));
-        assertEquals(List.of("1", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER)));
     }
 }
