@@ -38,7 +38,7 @@ final class ComponentHealthReport {
         this.texts = texts;
     }
 
-    /** Returns one line per component, followed by the cause and the fix of each problem. */
+    /** Returns one line per component, then each problem and warning with its fix, then what was not checked. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (ComponentHealth component : components) {
@@ -49,15 +49,31 @@ final class ComponentHealthReport {
                     .stripTrailing());
         }
         for (ComponentHealth component : components) {
-            for (Problem problem : component.problems()) {
-                ProblemText text = ProblemText.of(problem, texts);
-                lines.add("");
-                lines.add(texts.get("health.cause", Map.of("component", name(component), "cause", text.title())));
-                lines.add("    " + texts.get("cli.found") + " " + text.found());
-                text.detail().lines().forEach(line -> lines.add("      " + line));
-                lines.add("    " + texts.get("cli.fix") + " " + text.fix());
-            }
+            component.problems().forEach(problem -> lines.addAll(describe("health.cause", component, problem)));
         }
+        for (ComponentHealth component : components) {
+            component.warnings().forEach(warning -> lines.addAll(describe("health.warning", component, warning)));
+        }
+        List<String> notChecked = components.stream()
+                .flatMap(component -> component.notChecked().stream()
+                        .map(check -> texts.get(
+                                "health.not-checked", Map.of("component", name(component), "check", texts.get(check)))))
+                .toList();
+        if (!notChecked.isEmpty()) {
+            lines.add("");
+            lines.addAll(notChecked);
+        }
+        return lines;
+    }
+
+    private List<String> describe(String headingKey, ComponentHealth component, Problem problem) {
+        ProblemText text = ProblemText.of(problem, texts);
+        List<String> lines = new ArrayList<>();
+        lines.add("");
+        lines.add(texts.get(headingKey, Map.of("component", name(component), "cause", text.title())));
+        lines.add("    " + texts.get("cli.found") + " " + text.found());
+        text.detail().lines().forEach(line -> lines.add("      " + line));
+        lines.add("    " + texts.get("cli.fix") + " " + text.fix());
         return lines;
     }
 

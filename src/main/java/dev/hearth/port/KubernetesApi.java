@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /**
  * A connection to one Kubernetes API server. Any call may fail with API_UNREACHABLE (transient: connection refused or
  * reset, timeout, 5xx, etcd without a leader), API_CERTIFICATE (not issued by the cluster's CA), API_CERTIFICATE_TIME,
- * API_FORBIDDEN or API_REJECTED (4xx, with the server's message in the detail).
+ * ETCD_ALARM, API_FORBIDDEN or API_REJECTED (4xx, with the server's message in the detail).
  */
 public interface KubernetesApi extends AutoCloseable {
     /** The field manager for server-side apply, which distinguishes Hearth's fields from those of other clients. */
@@ -64,6 +64,8 @@ public interface KubernetesApi extends AutoCloseable {
 
     /** Returns the operations other than apply for objects of any kind. */
     KubernetesObjects objects();
+
+    KubernetesProbes probes();
 
     /** Releases this handle. Connections that other callers opened to the same address stay open. */
     @Override

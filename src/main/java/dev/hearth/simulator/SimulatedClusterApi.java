@@ -11,10 +11,12 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
+import dev.hearth.port.KubernetesProbes;
 import dev.hearth.port.NodeWatch;
 import dev.hearth.simulator.model.SimulatedAdmissionWebhooks;
 import dev.hearth.simulator.model.SimulatedClusterObjects;
 import dev.hearth.simulator.model.SimulatedNode;
+import dev.hearth.simulator.model.SimulatedProbes;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,6 +81,7 @@ public final class SimulatedClusterApi implements KubernetesApi {
     public void apply(KubernetesManifest manifest) throws ProblemException, InterruptedException {
         call((cluster, node, now) -> {
             SimulatedAdmissionWebhooks.admit(manifest, cluster, node, now);
+            cluster.requireWritable();
             cluster.objectStore().apply(manifest, now);
             return manifest;
         });
@@ -87,6 +90,11 @@ public final class SimulatedClusterApi implements KubernetesApi {
     @Override
     public KubernetesObjects objects() {
         return new SimulatedClusterObjects(this::call);
+    }
+
+    @Override
+    public KubernetesProbes probes() {
+        return new SimulatedProbes(this::call);
     }
 
     @Override

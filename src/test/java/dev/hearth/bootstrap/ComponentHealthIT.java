@@ -19,6 +19,7 @@ import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.simulator.data.NestedMaps;
 import dev.hearth.simulator.data.SimulatedObjectStore;
+import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,9 @@ class ComponentHealthIT extends AbstractCommandTest {
         build(3, "platform");
         assertStatus(ExitCodes.OK, Map.of(), "3/3 nodes available", "VIP 192.168.5.200 on node", "valid until");
         assertEquals(7, reportedComponents().size());
+        reportedComponents()
+                .forEach(component ->
+                        assertTrue(component.path("version").asText().matches("v?[0-9]+\\..*"), component::toString));
         assertEquals(
                 api().version(), reportedComponents().getFirst().path("version").asText());
         patch(
@@ -112,6 +116,26 @@ class ComponentHealthIT extends AbstractCommandTest {
         assertStatus(ExitCodes.DEGRADED, Map.of("argo-cd", "down pod-crashes"), "argocd-server keeps crashing");
         restore(healthy);
 
+        patch(CORE_DNS, Map.of("spec", Map.of("replicas", 0)));
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("k3s", "degraded workload-scaled-to-zero"),
+                "coredns is scaled to zero",
+                "no CoreDNS pod is ready");
+        restore(healthy);
+
+        adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("k3s", "degraded pod-network-unreachable"),
+                "The pod network between node2 and node1 is down",
+                "UDP port 8472");
+        adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, false);
+
+        adapters.homelab().world().cluster().setEtcdFull(true);
+        assertStatus(ExitCodes.DEGRADED, Map.of("k3s", "down etcd-alarm"), "NOSPACE", "systemctl restart k3s");
+        adapters.homelab().world().cluster().setEtcdFull(false);
+
         adapters.homelab().setPower("node3", false);
         assertStatus(
                 ExitCodes.DEGRADED,
@@ -155,6 +179,20 @@ class ComponentHealthIT extends AbstractCommandTest {
                 Map.of("argo-cd", "degraded application-sync-failed"),
                 "Application traefik cannot sync (ComparisonError)",
                 "Permission denied (publickey)");
+    }
+
+    @Test
+    void listsWarningsAndSkippedChecksWithoutChangingExitCode() throws Exception {
+        build(3, "control-plane");
+        assertStatus(
+                ExitCodes.OK,
+                Map.of(),
+                "Warning for k3s: All replicas of coredns run on node1.",
+                "hearth repair",
+                "Not checked (k3s): pod DNS on node2, node3");
+        JsonNode k3s = reportedComponents().getFirst();
+        assertEquals("replicas-on-one-node", k3s.at("/warnings/0/code").asText());
+        assertEquals(1, k3s.path("not-checked").size());
     }
 
     @Test

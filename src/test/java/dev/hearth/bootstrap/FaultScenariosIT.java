@@ -165,7 +165,7 @@ class FaultScenariosIT {
                 preflightCodes(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS),
                 "preflight must detect the blocked port; the build below simulates checks that passed before the fault");
         assertEquals(Outcome.FAILED, apply(platform()));
-        assertEquals(List.of(ProblemCode.WEBHOOK_SILENT), failureCodes(), this::describeFailures);
+        assertEquals(List.of(ProblemCode.POD_NETWORK_UNREACHABLE), failureCodes(), this::describeFailures);
         assertTrue(
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepDone done

@@ -44,6 +44,11 @@ record ApiErrorMapper(String server, Duration timeout) {
      */
     private static final String STORAGE_INITIALIZING = "storage is (re)initializing";
 
+    /** etcd's errors while its NOSPACE or CORRUPT alarm is active (etcd, api/v3rpc/rpctypes/error.go). */
+    private static final String ETCD_NO_SPACE = "etcdserver: mvcc: database space exceeded";
+
+    private static final String ETCD_CORRUPT = "etcdserver: corrupt cluster";
+
     private static final long RETRY_DELAY_MILLIS = 250;
     private static final int MAX_ATTEMPTS = 40;
 
@@ -120,6 +125,12 @@ record ApiErrorMapper(String server, Duration timeout) {
             return Problem.blocking(ProblemCode.WEBHOOK_SILENT, Map.of("address", server, "object", object))
                     .withDetail(message)
                     .withRetry(RetryHint.SOON);
+        }
+        if (message.contains(ETCD_NO_SPACE) || message.contains(ETCD_CORRUPT)) {
+            return Problem.blocking(
+                            ProblemCode.ETCD_ALARM,
+                            Map.of("code", message.contains(ETCD_CORRUPT) ? "corrupt" : "nospace"))
+                    .withDetail(message);
         }
         if (code >= 500 || code == 429 || code == 408) {
             return unreachable(code + " " + message);

@@ -10,6 +10,7 @@ import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
+import dev.hearth.port.KubernetesProbes;
 import dev.hearth.port.NodeWatch;
 import dev.hearth.support.VerificationCache;
 import io.fabric8.kubernetes.api.model.Status;
@@ -168,6 +169,11 @@ final class Fabric8KubernetesApi implements KubernetesApi {
     @Override
     public KubernetesObjects objects() {
         return new Fabric8KubernetesObjects(client, errorMapper);
+    }
+
+    @Override
+    public KubernetesProbes probes() {
+        return new Fabric8KubernetesProbes(client, errorMapper);
     }
 
     /** Does nothing, because the connection is shared with other callers that opened the same API. */

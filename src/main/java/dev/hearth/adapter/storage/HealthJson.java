@@ -10,6 +10,7 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.problem.Problem;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -64,10 +65,16 @@ public final class HealthJson {
                 .put("state", JsonEnumNames.toKebabCase(component.state()))
                 .put("version", component.version())
                 .put("figure", component.keyFigure().english());
-        ArrayNode problems = json.putArray("problems");
-        for (Problem problem : component.problems()) {
+        write(component.problems(), json.putArray("problems"));
+        write(component.warnings(), json.putArray("warnings"));
+        ArrayNode notChecked = json.putArray("not-checked");
+        component.notChecked().forEach(check -> notChecked.add(check.english()));
+    }
+
+    private static void write(List<Problem> problems, ArrayNode json) {
+        for (Problem problem : problems) {
             JsonNode tree = RunEventJsonBinding.MAPPER.valueToTree(problem);
-            problems.add(tree);
+            json.add(tree);
         }
     }
 }

@@ -14,14 +14,38 @@ import java.util.List;
  * @param keyFigure the one fact that best summarizes the component, such as its ready nodes; may be empty
  * @param problems the causes, each with its next action, most serious first; at least one if the component is degraded
  *     or down
+ * @param warnings risks that do not change the state, such as replicas that all run on one node
+ * @param notChecked the checks that were not possible, which the state therefore does not cover
  */
 public record ComponentHealth(
-        ComponentId id, State state, String version, LocalizableMessage keyFigure, List<Problem> problems) {
+        ComponentId id,
+        State state,
+        String version,
+        LocalizableMessage keyFigure,
+        List<Problem> problems,
+        List<Problem> warnings,
+        List<LocalizableMessage> notChecked) {
     public ComponentHealth {
+        warnings = List.copyOf(warnings);
+        notChecked = List.copyOf(notChecked);
         problems = List.copyOf(problems);
         if (state.isFaulty() && problems.isEmpty()) {
             throw new IllegalArgumentException(id + " is " + state + " without a cause");
         }
+    }
+
+    /** Creates a result without warnings, for which every check was possible. */
+    public ComponentHealth(
+            ComponentId id, State state, String version, LocalizableMessage keyFigure, List<Problem> problems) {
+        this(id, state, version, keyFigure, problems, List.of(), List.of());
+    }
+
+    public ComponentHealth withWarnings(List<Problem> newWarnings) {
+        return new ComponentHealth(id, state, version, keyFigure, problems, newWarnings, notChecked);
+    }
+
+    public ComponentHealth withNotChecked(List<LocalizableMessage> checks) {
+        return new ComponentHealth(id, state, version, keyFigure, problems, warnings, checks);
     }
 
     /**

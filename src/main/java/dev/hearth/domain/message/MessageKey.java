@@ -224,6 +224,15 @@ public enum MessageKey {
     POOL_SIZE("count"),
     APPLICATIONS_IN_SYNC("synced", "total"),
 
+    // Health probes
+    POD_NETWORK_ON("nodes"),
+    POD_DNS_ON("nodes"),
+    NO_POD_FOR_PROBE,
+    NO_CORE_DNS_POD,
+    ETCD_ALARMS,
+    CHECK_PASSED("check"),
+    CHECK_SKIPPED("check"),
+
     // etcd snapshots
     SNAPSHOT_FOUND("name", "node"),
     SNAPSHOT_SAVED("name", "node", "bytes"),

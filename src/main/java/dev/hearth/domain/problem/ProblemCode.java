@@ -649,6 +649,14 @@ public enum ProblemCode {
     // Health checks.
     /** node, address; code is "unreachable", "stopped", "unregistered", "learner" or "unplanned" */
     NODE_UNAVAILABLE,
+    /** code is "nospace" or "corrupt" */
+    ETCD_ALARM,
+    /** nodes, target */
+    POD_NETWORK_UNREACHABLE,
+    /** nodes; code is "offline" if CoreDNS runs only on those nodes and they are unavailable */
+    POD_DNS_FAILED,
+    /** name, namespace, node */
+    REPLICAS_ON_ONE_NODE,
     /** up, servers, majority */
     CONTROL_PLANE_DOWN,
     /** vip */

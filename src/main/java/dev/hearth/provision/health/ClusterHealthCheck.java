@@ -20,7 +20,14 @@ import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.health.probe.ClusterSnapshot;
+import dev.hearth.provision.health.probe.ControlPlaneProbes;
+import dev.hearth.provision.health.probe.K3sHealth;
+import dev.hearth.provision.health.probe.ProbeFindings;
+import dev.hearth.provision.health.probe.ServerPorts;
+import dev.hearth.provision.health.probe.WorkloadHealth;
 import dev.hearth.provision.traefik.TraefikComponent;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,11 +44,19 @@ import java.util.stream.Collectors;
 public final class ClusterHealthCheck {
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
 
+    /**
+     * The probes of k3s take as long as the other components' checks together. More concurrent checks would only add
+     * TLS handshakes.
+     */
+    private static final int MAX_CONCURRENT_CHECKS = 2;
+
     private final Components components;
     private final List<Component> planned;
     private final ClusterSpec spec;
     private final StepPorts ports;
     private final Instant now;
+
+    private record Checked(ComponentHealth health, ClusterHealth.Workloads counts, HealthFindings findings) {}
 
     public ClusterHealthCheck(
             Components components, ClusterSpec spec, Releases releases, StepPorts ports, Instant now) {
@@ -149,46 +164,69 @@ public final class ClusterHealthCheck {
 
     private ClusterHealth healthFromApi(Ipv4 address, Secret kubeconfig, ServerPorts servers)
             throws ProblemException, InterruptedException {
-        ClusterSnapshot cluster = ClusterSnapshot.read(ports.apis().open(address.toString(), kubeconfig), now);
-        Optional<LocalDate> k3sExpiry = LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now);
-        Map<ClusterHealth.CertificateKind, LocalDate> expiring = new EnumMap<>(ClusterHealth.CertificateKind.class);
-        k3sExpiry.ifPresent(expiry -> expiring.put(ClusterHealth.CertificateKind.K3S, expiry));
-        Map<String, ClusterHealth.Workloads> counts = new HashMap<>();
-        List<ComponentHealth> results = new ArrayList<>();
-        boolean ingressReachable = true;
+        ClusterSnapshot cluster =
+                ClusterSnapshot.read(ports.apis().open(address.toString(), kubeconfig), servers, ports.network(), now);
         // Unplanned components are checked too, because an imported cluster may run them.
-        for (Component component : components.inInstallOrder()) {
-            WorkloadHealth workloads = WorkloadHealth.check(component.workloads(), isManaged(component), cluster);
-            boolean present = !workloads.workloads().isEmpty();
-            if (present) {
-                counts.put(component.id().value(), workloads.counts());
-            }
-            if (component.id().equals(ComponentId.K3S)) {
-                results.add(K3sHealth.check(spec, cluster, servers, workloads, k3sExpiry));
-            } else if (present || planned.contains(component)) {
-                HealthFindings findings = component.checkHealth(contextFor(component, workloads, cluster, address));
-                ingressReachable &= findings.ingressReachable();
-                expiring.putAll(findings.expiringCertificates());
-                results.add(combine(component.id(), workloads, findings));
+        List<Checked> results = Parallel.map(
+                        components.inInstallOrder(),
+                        MAX_CONCURRENT_CHECKS,
+                        component -> check(component, cluster, address, kubeconfig))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+        Map<ClusterHealth.CertificateKind, LocalDate> expiring = new EnumMap<>(ClusterHealth.CertificateKind.class);
+        Map<String, ClusterHealth.Workloads> counts = new HashMap<>();
+        for (Checked result : results) {
+            expiring.putAll(result.findings().expiringCertificates());
+            if (result.counts().total() > 0) {
+                counts.put(result.health().id().value(), result.counts());
             }
         }
-        List<KubernetesNode> members =
-                cluster.nodes().stream().filter(KubernetesNode::isEtcdMember).toList();
-        // Do not rely on the Ready condition alone, because Kubernetes reports a server as Ready for almost a minute
-        // after a power loss.
-        long voting = members.stream()
-                .filter(node ->
-                        node.isReady() && node.isEtcdVoter() && servers.open().contains(node.name()))
+        long members =
+                cluster.nodes().stream().filter(KubernetesNode::isEtcdMember).count();
+        long voting = cluster.availableNodes().stream()
+                .filter(KubernetesNode::isEtcdVoter)
                 .count();
         return new ClusterHealth(
                 true,
-                new Quorum(members.size()),
+                new Quorum((int) members),
                 (int) voting,
                 findNotReadyNodes(cluster),
-                ingressReachable,
+                results.stream().allMatch(result -> result.findings().ingressReachable()),
                 counts,
                 expiring,
-                results);
+                results.stream().map(Checked::health).toList());
+    }
+
+    /** Checks one component. Returns empty if it is neither planned nor running. */
+    private Optional<Checked> check(Component component, ClusterSnapshot cluster, Ipv4 address, Secret kubeconfig)
+            throws ProblemException, InterruptedException {
+        WorkloadHealth workloads = WorkloadHealth.check(component.workloads(), isManaged(component), cluster);
+        HealthFindings findings;
+        ComponentHealth health;
+        if (component.id().equals(ComponentId.K3S)) {
+            Optional<LocalDate> expiry = LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now);
+            ProbeFindings probes =
+                    ControlPlaneProbes.run(cluster, server -> ports.apis().open(server.toString(), kubeconfig));
+            health = K3sHealth.check(spec, cluster, workloads, probes, expiry);
+            findings = new HealthFindings(
+                    health.keyFigure(),
+                    health.problems(),
+                    true,
+                    expiry.map(date -> Map.of(ClusterHealth.CertificateKind.K3S, date))
+                            .orElse(Map.of()));
+        } else if (planned.contains(component) || !workloads.workloads().isEmpty()) {
+            findings = component.checkHealth(contextFor(component, workloads, cluster, address));
+            health = combine(component.id(), workloads, findings);
+        } else {
+            return Optional.empty();
+        }
+        List<Problem> warnings = new ArrayList<>(health.warnings());
+        // A repair does not move the pods of a component that Hearth does not manage.
+        if (isManaged(component)) {
+            warnings.addAll(workloads.findUnspread(component.workloads(), cluster));
+        }
+        return Optional.of(new Checked(health.withWarnings(warnings), workloads.counts(), findings));
     }
 
     private HealthContext contextFor(

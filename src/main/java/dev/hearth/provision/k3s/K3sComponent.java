@@ -12,6 +12,7 @@ import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.component.InstallOrderEdges;
+import dev.hearth.provision.health.probe.K3sHealth;
 import dev.hearth.provision.step.StepIds;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class K3sComponent implements Component {
     @Override
     public List<WorkloadSelector> workloads() {
         return List.of(
-                WorkloadSelector.essential(NAMESPACE, "coredns"),
+                K3sHealth.CORE_DNS,
                 WorkloadSelector.optional(NAMESPACE, "local-path-provisioner"),
                 WorkloadSelector.optional(NAMESPACE, "metrics-server"));
     }

@@ -10,6 +10,8 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.Severity;
+import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
@@ -24,6 +26,13 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.health.probe.ClusterSnapshot;
+import dev.hearth.provision.health.probe.ControlPlaneProbes;
+import dev.hearth.provision.health.probe.EtcdAlarmProbe;
+import dev.hearth.provision.health.probe.K3sHealth;
+import dev.hearth.provision.health.probe.ProbeFindings;
+import dev.hearth.provision.health.probe.ServerPorts;
+import dev.hearth.provision.health.probe.WorkloadHealth;
 import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.StepIds;
@@ -31,18 +40,16 @@ import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Verifies through the VIP that every node is Ready, every server is an etcd voter, and kube-vip runs on all servers.
- * After a node removal, nodes that were offline before may still be offline. Applying uncordons planned nodes that an
- * unfinished removal left cordoned.
+ * Verifies through the VIP that every node is Ready, every server is an etcd voter, kube-vip runs on all servers, and
+ * that CoreDNS and the probes of the health check pass. After a node removal, nodes that were offline before may still
+ * be offline. Applying uncordons planned nodes that an unfinished removal left cordoned.
  */
 final class VerifyClusterStep implements Step, ScriptExportable {
-    private static final List<String> PRESSURES = List.of("DiskPressure", "MemoryPressure", "PIDPressure");
     private final ClusterSpec spec;
     private final List<Edge> edges;
     private final StepPorts ports;
@@ -115,19 +122,60 @@ final class VerifyClusterStep implements Step, ScriptExportable {
                             spec.addresses().vip(),
                             api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
                                     .orElse("?"));
-            return ProbeResult.satisfied(LocalizableMessage.clauses(
-                    LocalizableMessage.list(
-                            MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address),
-                    offline.isEmpty() ? LocalizableMessage.EMPTY : MessageKey.STILL_OFFLINE.of(offline)));
+            LocalizableMessage members = LocalizableMessage.list(
+                    MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address);
+            // CoreDNS may be on an offline node, which must not keep the user from removing another one.
+            return offline.isEmpty()
+                    ? probePods(members, readSnapshot(api, context), context)
+                    : ProbeResult.satisfied(LocalizableMessage.clauses(members, MessageKey.STILL_OFFLINE.of(offline)));
         }
         LocalizableMessage summary = LocalizableMessage.clauses(missing);
-        return found.stream()
-                .map(VerifyClusterStep::findPressure)
-                .flatMap(Optional::stream)
-                .findFirst()
-                .<ProbeResult>map(problem ->
-                        new ProbeResult.Stalled(LocalizableMessage.clauses(summary, problem.args()), problem))
-                .orElseGet(() -> ProbeResult.needed(summary));
+        List<Problem> causes =
+                new ArrayList<>(EtcdAlarmProbe.run(api, context.now()).problems());
+        for (KubernetesNode node : found) {
+            causes.addAll(K3sHealth.findPressures(node, api));
+        }
+        return causes.isEmpty() ? ProbeResult.needed(summary) : stalled(summary, causes.getFirst());
+    }
+
+    private ClusterSnapshot readSnapshot(KubernetesApi api, StepContext context)
+            throws ProblemException, InterruptedException {
+        return ClusterSnapshot.read(api, ServerPorts.probe(spec, ports.network()), ports.network(), context.now());
+    }
+
+    private ProbeResult probePods(LocalizableMessage members, ClusterSnapshot cluster, StepContext context)
+            throws ProblemException, InterruptedException {
+        WorkloadHealth coreDns = WorkloadHealth.check(List.of(K3sHealth.CORE_DNS), !spec.isAdopted(), cluster);
+        LocalizableMessage coreDnsPods = LocalizableMessage.join(": ", "CoreDNS", coreDns.readyPods());
+        if (!coreDns.problems().isEmpty()) {
+            Problem problem = coreDns.problems().getFirst();
+            return problem.code() == ProblemCode.WORKLOAD_STARTING
+                    ? ProbeResult.needed(coreDnsPods)
+                    : stalled(coreDnsPods, K3sHealth.asAddOnProblem(problem));
+        }
+        Secret kubeconfig = context.require(OutputKeys.KUBECONFIG);
+        ProbeFindings probes =
+                ControlPlaneProbes.run(cluster, server -> ports.apis().open(server.toString(), kubeconfig));
+        if (!probes.problems().isEmpty()) {
+            return stalled(members, probes.problems().getFirst());
+        }
+        LocalizableMessage evidence = LocalizableMessage.clauses(
+                members,
+                LocalizableMessage.clauses(probes.passed().stream()
+                        .map(MessageKey.CHECK_PASSED::of)
+                        .toList()),
+                LocalizableMessage.clauses(probes.notChecked().stream()
+                        .map(MessageKey.CHECK_SKIPPED::of)
+                        .toList()));
+        return probes.podsStarting() ? ProbeResult.needed(evidence) : ProbeResult.satisfied(evidence);
+    }
+
+    /** An etcd alarm does not clear by itself, so it fails the step at once. */
+    private static ProbeResult stalled(LocalizableMessage summary, Problem cause) {
+        return cause.code() == ProblemCode.ETCD_ALARM
+                ? new ProbeResult.Impossible(cause)
+                : new ProbeResult.Stalled(
+                        LocalizableMessage.clauses(summary, cause.args()), cause.withSeverity(Severity.BLOCKING));
     }
 
     /**
@@ -140,18 +188,6 @@ final class VerifyClusterStep implements Step, ScriptExportable {
                 .count();
         return status.isComplete()
                 || (offlineServers > 0 && status.ready() > 0 && status.ready() >= status.desired() - offlineServers);
-    }
-
-    /**
-     * Returns the node's pressure condition. Under pressure the kubelet starts no pods and evicts some (Kubernetes,
-     * "Node-pressure Eviction").
-     */
-    private static Optional<Problem> findPressure(KubernetesNode node) {
-        return PRESSURES.stream()
-                .filter(kind -> "True".equals(node.conditions().get(kind)))
-                .findFirst()
-                .map(kind ->
-                        Problem.blocking(ProblemCode.NODE_PRESSURE, Map.of("node", node.name(), "pressure", kind)));
     }
 
     @Override

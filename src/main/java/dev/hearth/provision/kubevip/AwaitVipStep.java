@@ -21,6 +21,7 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.health.probe.EtcdAlarmProbe;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.manifest.PodFailure;
@@ -109,6 +110,15 @@ public final class AwaitVipStep implements Step, ScriptExportable {
     /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */
     private ProbeResult diagnoseUnreachable(LocalizableMessage reason, StepContext context)
             throws ProblemException, InterruptedException {
+        // kube-vip gives up the VIP when it cannot renew its Lease.
+        List<Problem> alarms = ApiFailover.call(
+                spec,
+                ports,
+                context,
+                api -> EtcdAlarmProbe.run(api, context.now()).problems());
+        if (!alarms.isEmpty()) {
+            return new ProbeResult.Impossible(alarms.getFirst());
+        }
         Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findPodFailure);
         return failure.<ProbeResult>map(found ->
                         new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))

@@ -65,7 +65,7 @@ public final class TraefikComponent implements Component {
     public List<WorkloadSelector> workloads() {
         return List.of(
                 WorkloadSelector.allIn(TraefikManifests.NAMESPACE),
-                WorkloadSelector.essential(TraefikManifests.NAMESPACE, TraefikManifests.DEPLOYMENT.name()));
+                WorkloadSelector.redundant(TraefikManifests.NAMESPACE, TraefikManifests.DEPLOYMENT.name()));
     }
 
     @Override

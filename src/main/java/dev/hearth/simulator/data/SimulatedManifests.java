@@ -4,6 +4,8 @@ package dev.hearth.simulator.data;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +27,8 @@ public final class SimulatedManifests {
                             "StatefulSet argocd argocd-application-controller"),
             "/traefik/", List.of());
 
+    private static final Pattern VERSION = Pattern.compile("/(v?[0-9]+\\.[0-9]+\\.[0-9]+)/");
+
     private SimulatedManifests() {}
 
     /** Returns the content of a component's YAML file, or empty for any other file. */
@@ -33,11 +37,16 @@ public final class SimulatedManifests {
                 .filter(entry -> url.contains(entry.getKey()) && url.matches(".*\\.ya?ml"))
                 .findFirst()
                 .map(entry -> entry.getValue().stream()
-                        .map(SimulatedManifests::workload)
+                        .map(workload -> workload(workload, versionIn(url)))
                         .collect(Collectors.joining("---\n")));
     }
 
-    private static String workload(String text) {
+    private static String versionIn(String url) {
+        Matcher version = VERSION.matcher(url);
+        return version.find() ? version.group(1) : "";
+    }
+
+    private static String workload(String text, String version) {
         String[] fields = text.split(" ", -1);
         return """
                 apiVersion: apps/v1
@@ -45,9 +54,10 @@ public final class SimulatedManifests {
                 metadata:
                   name: %3$s
                   namespace: %2$s
+                  labels: {app.kubernetes.io/version: "%4$s"}
                 spec:
                   selector: {matchLabels: {name: %3$s}}
                   template: {spec: {containers: [{name: %3$s}]}}
-                """.formatted((Object[]) fields);
+                """.formatted(fields[0], fields[1], fields[2], version);
     }
 }

@@ -101,7 +101,12 @@ public enum SimulatedFault {
             case CLOCK_OFF ->
                 Set.of(ProblemCode.PREFLIGHT_CLOCK, ProblemCode.PREFLIGHT_TIME_SYNC, ProblemCode.K3S_CLOCK_WRONG);
             case FIREWALL_8472 ->
-                Set.of(ProblemCode.PREFLIGHT_FIREWALL, ProblemCode.PREFLIGHT_MESH_PORTS, ProblemCode.WEBHOOK_SILENT);
+                Set.of(
+                        ProblemCode.PREFLIGHT_FIREWALL,
+                        ProblemCode.PREFLIGHT_MESH_PORTS,
+                        ProblemCode.WEBHOOK_SILENT,
+                        ProblemCode.POD_NETWORK_UNREACHABLE,
+                        ProblemCode.POD_DNS_FAILED);
             case NO_MEMORY_CGROUP -> Set.of(ProblemCode.PREFLIGHT_CGROUP, ProblemCode.K3S_NO_MEMORY_CGROUP);
             case OLD_VIP ->
                 Set.of(ProblemCode.PREFLIGHT_OLD_VIP, ProblemCode.PREFLIGHT_VIP_TAKEN, ProblemCode.VIP_TAKEN);

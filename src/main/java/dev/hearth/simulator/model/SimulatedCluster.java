@@ -6,6 +6,9 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.simulator.data.SimulatedCertificate;
 import dev.hearth.simulator.data.SimulatedGitRepository;
 import dev.hearth.simulator.data.SimulatedObjectStore;
@@ -53,6 +56,7 @@ public final class SimulatedCluster {
     private final SimulatedObjectStore objectStore = new SimulatedObjectStore();
     private final Set<String> certificateSans = new LinkedHashSet<>();
     private String agentPassword = "";
+    private boolean etcdFull;
 
     /**
      * A cluster member.
@@ -255,6 +259,20 @@ public final class SimulatedCluster {
     boolean isPodTrafficBlocked(SimulatedNode first, SimulatedNode other) {
         return new SimulatedRemediation(world, first).blocksPodTrafficFrom(other)
                 || new SimulatedRemediation(world, other).blocksPodTrafficFrom(first);
+    }
+
+    /** Raises or clears etcd's NOSPACE alarm. */
+    public void setEtcdFull(boolean full) {
+        etcdFull = full;
+    }
+
+    /** Fails like a write to etcd while its NOSPACE alarm is active. */
+    public void requireWritable() throws ProblemException {
+        if (etcdFull) {
+            throw Problem.blocking(ProblemCode.ETCD_ALARM, Map.of("code", "nospace"))
+                    .withDetail("etcdserver: mvcc: database space exceeded")
+                    .asException();
+        }
     }
 
     /** Returns whether any member has power. Pods keep running without an API server. */

@@ -19,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Access to the objects of the simulated cluster, which are stored as they were applied. */
 public final class SimulatedClusterObjects implements KubernetesObjects {
-    private static final ObjectRef CORE_DNS = new ObjectRef("apps/v1", "Deployment", "kube-system", "coredns");
-
     private final Server server;
 
     public SimulatedClusterObjects(Server server) {
@@ -42,7 +40,11 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
     public Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException {
         return server.call((cluster, node, now) -> SimulatedNodeObjects.isNode(ref)
                 ? cluster.nodeObjects().get(ref.name(), now)
-                : Optional.ofNullable(cluster.objects().get(ref)).map(existing -> withStatus(existing, cluster, now)));
+                : Optional.ofNullable(cluster.objects().get(ref))
+                        .map(existing -> withStatus(existing, cluster, now))
+                        .or(() -> derivedObjects(ref.kind(), cluster, now)
+                                .filter(derived -> derived.ref().equals(ref))
+                                .findFirst()));
     }
 
     @Override
@@ -148,20 +150,9 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
                 Stream.concat(
                         SimulatedImageRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
             case "Node" -> cluster.nodeObjects().all(now).stream();
-            case "Deployment" ->
-                cluster.objects().containsKey(CORE_DNS) ? Stream.empty() : Stream.of(packagedCoreDns());
+            case "Deployment" -> SimulatedAddOns.deployments(cluster);
             default -> Stream.empty();
         };
-    }
-
-    /** Returns the CoreDNS that k3s deploys. It is ready unless a stored Deployment of that name replaces it. */
-    private static LiveObject packagedCoreDns() {
-        return new LiveObject(
-                CORE_DNS,
-                Map.of(
-                        "metadata", Map.of("name", CORE_DNS.name(), "namespace", CORE_DNS.namespace()),
-                        "spec", Map.of("replicas", 1),
-                        "status", Map.of("updatedReplicas", 1, "readyReplicas", 1)));
     }
 
     /** Adds the status that the controllers compute. An object that was stored with a status is returned as stored. */

@@ -98,7 +98,9 @@ final class SimulatedPodScheduler {
                                         Map.of("app.kubernetes.io/name", SimulatedKubeVip.DAEMON_SET),
                                         List.of(),
                                         true)));
-        return Stream.concat(workloadPods, kubeVipPods).toList();
+        return Stream.of(workloadPods, kubeVipPods, SimulatedAddOns.pods(cluster, now))
+                .flatMap(pods -> pods)
+                .toList();
     }
 
     /** Returns a workload's pod, including its volumes that refer to PersistentVolumeClaims. */

@@ -305,7 +305,9 @@ class AdoptedClusterStepsTest {
         assertEquals("API server reachable at 192.168.5.11 (node1)", evidenceOf(step.probe(fixture)));
 
         String evidence = evidenceOf(new VerifyClusterStep(withoutVip, List.of(), fixture.ports()).probe(fixture));
-        assertEquals("3 nodes Ready, 3 etcd members, API server reachable at 192.168.5.11 (node1)", evidence);
+        assertTrue(
+                evidence.startsWith("3 nodes Ready, 3 etcd members, API server reachable at 192.168.5.11 (node1);"),
+                evidence);
     }
 
     /** The data is in an external database. None is on the host, but no new cluster may be created there. */

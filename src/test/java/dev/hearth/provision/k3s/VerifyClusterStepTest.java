@@ -4,11 +4,15 @@ package dev.hearth.provision.k3s;
 import static dev.hearth.simulator.fixture.ProbeResultAssertions.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
@@ -28,7 +32,10 @@ class VerifyClusterStepTest {
         fixture.apis.hideDaemonSets(true);
         assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture), "kube-vip is absent");
         fixture.apis.hideDaemonSets(false);
-        assertEquals("3 nodes Ready, 3 etcd members, VIP 192.168.5.200 on node1", evidenceOf(step.probe(fixture)));
+        assertEquals(
+                "3 nodes Ready, 3 etcd members, VIP 192.168.5.200 on node1; pod network on node1, node2, node3 OK;"
+                        + " pod DNS on node1 OK; not checked: pod DNS on node2, node3: no suitable pod is running there",
+                evidenceOf(step.probe(fixture)));
     }
 
     @Test
@@ -48,6 +55,46 @@ class VerifyClusterStepTest {
                 evidenceOf(step.probe(fixture)));
         fixture.apis.setCondition("node2", "Ready", "False");
         assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture));
+    }
+
+    @Test
+    void waitsWhileVxlanIsBlocked() throws Exception {
+        fixture.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        Problem cause =
+                assertInstanceOf(ProbeResult.Stalled.class, step.probe(fixture)).suspectedCause();
+        assertEquals(ProblemCode.POD_NETWORK_UNREACHABLE, cause.code());
+        assertEquals(Map.of("nodes", "node2", "target", "node1"), cause.args());
+        assertTrue(cause.isBlocking());
+    }
+
+    @Test
+    void waitsWhileCoreDnsIsScaledToZero() throws Exception {
+        fixture.ports()
+                .openApiAtVip(ClusterSpecs.servers(3), fixture)
+                .apply(YamlDocuments.toManifest(Map.of(
+                        "apiVersion",
+                        "apps/v1",
+                        "kind",
+                        "Deployment",
+                        "metadata",
+                        Map.of("name", "coredns", "namespace", "kube-system"),
+                        "spec",
+                        Map.of("replicas", 0))));
+        assertEquals(
+                ProblemCode.WORKLOAD_SCALED_TO_ZERO,
+                assertInstanceOf(ProbeResult.Stalled.class, step.probe(fixture))
+                        .suspectedCause()
+                        .code());
+    }
+
+    @Test
+    void failsAtOnceOnEtcdAlarm() throws Exception {
+        fixture.homelab().world().cluster().setEtcdFull(true);
+        assertEquals(
+                ProblemCode.ETCD_ALARM,
+                assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
+                        .problem()
+                        .code());
     }
 
     @Test

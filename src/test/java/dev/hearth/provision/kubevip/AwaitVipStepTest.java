@@ -48,6 +48,16 @@ class AwaitVipStepTest {
     }
 
     @Test
+    void reportsEtcdAlarmWhenVipIsUnreachable() throws Exception {
+        fixture.stubApiPing(Optional.empty());
+        fixture.homelab().world().cluster().setEtcdFull(true);
+        ProbeResult result = new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture);
+        assertEquals(
+                ProblemCode.ETCD_ALARM,
+                assertInstanceOf(ProbeResult.Impossible.class, result).problem().code());
+    }
+
+    @Test
     void reportsPodFailureWhenVipIsUnreachable() throws Exception {
         fixture.stubApiPing(Optional.empty());
         putKubeVipPod(

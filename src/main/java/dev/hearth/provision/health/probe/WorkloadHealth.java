@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.provision.health;
+package dev.hearth.provision.health.probe;
 
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.component.WorkloadSelector;
@@ -12,7 +12,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.domain.release.ImageName;
-import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.manifest.PodFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,16 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The state of one component's Deployments, StatefulSets and DaemonSets.
  *
  * @param workloads the workloads that exist, without optional ones that are scaled to zero
  * @param problems blocking if an essential workload is missing or has no ready pod
- * @param version the image tag of the first essential workload; empty if there is none
+ * @param version the image tag of the first essential workload, or else its version label; empty if there is none
  */
-record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String version) {
+public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String version) {
     /** How long a new pod may take to become ready. A build or a join can end before the last pods have started. */
     private static final Duration STARTUP_GRACE = Duration.ofMinutes(2);
 
@@ -41,7 +39,7 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
      *
      * @param required whether a missing essential workload is a fault
      */
-    static WorkloadHealth check(List<WorkloadSelector> selectors, boolean required, ClusterSnapshot cluster)
+    public static WorkloadHealth check(List<WorkloadSelector> selectors, boolean required, ClusterSnapshot cluster)
             throws ProblemException, InterruptedException {
         List<WorkloadSelector> essentials =
                 selectors.stream().filter(WorkloadSelector::essential).toList();
@@ -70,11 +68,11 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
         return new WorkloadHealth(selected, problems, version);
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return problems.stream().noneMatch(Problem::isBlocking);
     }
 
-    ClusterHealth.Workloads counts() {
+    public ClusterHealth.Workloads counts() {
         List<String> notReady = workloads.stream()
                 .filter(workload -> !workload.rollout().isComplete())
                 .map(workload -> workload.ref().name())
@@ -83,12 +81,34 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
         return new ClusterHealth.Workloads(workloads.size() - notReady.size(), notReady);
     }
 
-    LocalizableMessage readyPods() {
+    public LocalizableMessage readyPods() {
         List<RolloutStatus> rollouts =
                 workloads.stream().map(LiveObject::rollout).toList();
         return MessageKey.COMPONENT_PODS_READY.of(
                 rollouts.stream().mapToInt(RolloutStatus::ready).sum(),
                 rollouts.stream().mapToInt(RolloutStatus::desired).sum());
+    }
+
+    /** Returns a warning for each redundant workload whose replicas all run on one of several available nodes. */
+    public List<Problem> findUnspread(List<WorkloadSelector> selectors, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        List<WorkloadSelector> redundant =
+                selectors.stream().filter(WorkloadSelector::spread).toList();
+        List<Problem> warnings = new ArrayList<>();
+        for (LiveObject workload : cluster.availableNodes().size() > 1 ? workloads : List.<LiveObject>of()) {
+            if (matchesAny(redundant, workload) && workload.rollout().isComplete()) {
+                List<PodState> pods = listPods(workload, cluster);
+                List<String> nodes =
+                        pods.stream().map(PodState::node).distinct().toList();
+                if (pods.size() >= workload.rollout().desired()
+                        && nodes.size() == 1
+                        && cluster.isAvailable(nodes.getFirst())) {
+                    warnings.add(
+                            describe(ProblemCode.REPLICAS_ON_ONE_NODE, workload).withArg("node", nodes.getFirst()));
+                }
+            }
+        }
+        return warnings;
     }
 
     private static Optional<Problem> diagnose(LiveObject workload, boolean essential, ClusterSnapshot cluster)
@@ -105,8 +125,8 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
                     describe(scalable ? ProblemCode.WORKLOAD_SCALED_TO_ZERO : ProblemCode.WORKLOAD_NOT_READY, workload)
                             .withSeverity(severity));
         }
-        List<LiveObject> pods = listActivePods(workload, cluster.api().objects());
-        List<LiveObject> unready = pods.stream().filter(pod -> !isReady(pod)).toList();
+        List<PodState> pods = listPods(workload, cluster);
+        List<PodState> unready = pods.stream().filter(pod -> !pod.isReady()).toList();
         boolean starting = !unready.isEmpty() && unready.stream().allMatch(pod -> isStarting(pod, cluster));
         // A node's first sandboxes fail until flannel has written its subnet file.
         Optional<Problem> failure = PodFailure.of(workload, cluster.api().objects())
@@ -125,7 +145,7 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
         return Optional.of(notReady(workload, unready, cluster).withSeverity(severity));
     }
 
-    private static Problem notReady(LiveObject workload, List<LiveObject> unready, ClusterSnapshot cluster) {
+    private static Problem notReady(LiveObject workload, List<PodState> unready, ClusterSnapshot cluster) {
         Problem problem = describe(ProblemCode.WORKLOAD_NOT_READY, workload);
         Optional<String> lostNode = unready.stream()
                 .flatMap(pod -> findLostNode(pod, cluster).stream())
@@ -135,15 +155,8 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
         }
         return problem.withDetail(workload.condition("ReplicaFailure")
                 .map(LiveObject.Condition::toString)
-                .or(() -> unready.stream().findFirst().map(WorkloadHealth::describePod))
+                .or(() -> unready.stream().findFirst().map(PodState::describe))
                 .orElse(""));
-    }
-
-    /** Between two back-offs, a crashing container is not in CrashLoopBackOff, so its restarts are named too. */
-    private static String describePod(LiveObject pod) {
-        return pod.ref().name() + ": "
-                + pod.condition("Ready").map(LiveObject.Condition::toString).orElse("Pending")
-                + (restarts(pod) > 0 ? " (restartCount " + restarts(pod) + ")" : "");
     }
 
     private static Problem describe(ProblemCode code, LiveObject workload) {
@@ -157,46 +170,30 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
                         "desired", String.valueOf(workload.rollout().desired())));
     }
 
-    /** Lists the pods that are neither terminating nor finished. An evicted pod stays listed as Failed. */
-    private static List<LiveObject> listActivePods(LiveObject workload, KubernetesObjects objects)
+    private static List<PodState> listPods(LiveObject workload, ClusterSnapshot cluster)
             throws ProblemException, InterruptedException {
-        if (workload.selector().isEmpty()) {
-            return List.of();
-        }
-        return objects.list("v1", "Pod", workload.ref().namespace(), workload.selector()).stream()
-                .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
-                .filter(pod -> !Set.of("Failed", "Succeeded")
-                        .contains(pod.text("status", "phase").orElse("")))
-                .toList();
+        return workload.selector().isEmpty()
+                ? List.of()
+                : cluster.listActivePods(workload.ref().namespace(), workload.selector());
     }
 
-    private static boolean isStarting(LiveObject pod, ClusterSnapshot cluster) {
-        return isNew(pod, cluster.now())
-                && restarts(pod) <= MAX_STARTUP_RESTARTS
+    private static boolean isStarting(PodState pod, ClusterSnapshot cluster) {
+        return isNew(pod.object(), cluster.now())
+                && pod.restarts() <= MAX_STARTUP_RESTARTS
                 && findLostNode(pod, cluster).isEmpty();
     }
 
-    private static Optional<String> findLostNode(LiveObject pod, ClusterSnapshot cluster) {
-        return pod.text("spec", "nodeName")
+    private static Optional<String> findLostNode(PodState pod, ClusterSnapshot cluster) {
+        return Optional.of(pod.node())
                 .filter(name ->
                         cluster.nodes().stream().anyMatch(node -> node.name().equals(name) && !node.isReady()));
     }
 
     /** The age can be negative, because the cluster's clock may be ahead of this computer's. */
-    private static boolean isNew(LiveObject object, Instant now) {
+    static boolean isNew(LiveObject object, Instant now) {
         return object.createdAt()
                 .filter(created -> Duration.between(created, now).abs().compareTo(STARTUP_GRACE) < 0)
                 .isPresent();
-    }
-
-    private static boolean isReady(LiveObject pod) {
-        return pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
-    }
-
-    private static long restarts(LiveObject pod) {
-        return pod.items("status", "containerStatuses").stream()
-                .mapToLong(container -> container.number("restartCount"))
-                .sum();
     }
 
     private static boolean matchesAny(List<WorkloadSelector> selectors, LiveObject workload) {
@@ -210,6 +207,7 @@ record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String
                 .map(image -> image.replaceFirst("@.*", ""))
                 .filter(image -> image.lastIndexOf(':') > image.lastIndexOf('/'))
                 .map(image -> ImageName.of(image).reference())
+                .or(() -> workload.text("metadata", "labels", "app.kubernetes.io/version"))
                 .orElse("");
     }
 }

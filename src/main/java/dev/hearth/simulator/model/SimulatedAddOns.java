@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The workloads that k3s deploys itself: CoreDNS and local-path-provisioner. They run on the first node that accepts
+ * pods, unless a stored Deployment of the same name replaces them.
+ */
+final class SimulatedAddOns {
+    private static final String NAMESPACE = "kube-system";
+
+    private static final List<AddOn> ALL = List.of(
+            new AddOn("coredns", Map.of("k8s-app", "kube-dns"), "rancher/mirrored-coredns-coredns:1.14.3"),
+            new AddOn(
+                    "local-path-provisioner",
+                    Map.of("app", "local-path-provisioner"),
+                    "rancher/local-path-provisioner:v0.0.30"));
+
+    private record AddOn(String name, Map<String, String> labels, String image) {
+        ObjectRef ref() {
+            return new ObjectRef("apps/v1", "Deployment", NAMESPACE, name);
+        }
+    }
+
+    private SimulatedAddOns() {}
+
+    static Stream<LiveObject> deployments(SimulatedCluster cluster) {
+        return notReplaced(cluster)
+                .map(addOn -> new LiveObject(
+                        addOn.ref(),
+                        Map.of(
+                                "metadata", Map.of("name", addOn.name(), "namespace", NAMESPACE),
+                                "spec", Map.of("replicas", 1, "selector", Map.of("matchLabels", addOn.labels())),
+                                "status", Map.of("updatedReplicas", 1, "readyReplicas", 1))));
+    }
+
+    static Stream<LiveObject> pods(SimulatedCluster cluster, Instant now) {
+        return cluster.nodes(now).stream()
+                .filter(KubernetesNode::isReady)
+                .map(KubernetesNode::name)
+                .filter(cluster.nodeObjects()::isSchedulable)
+                .limit(1)
+                .flatMap(node -> notReplaced(cluster).map(addOn -> pod(addOn, node)));
+    }
+
+    private static Stream<AddOn> notReplaced(SimulatedCluster cluster) {
+        return ALL.stream().filter(addOn -> !cluster.objects().containsKey(addOn.ref()));
+    }
+
+    private static LiveObject pod(AddOn addOn, String node) {
+        String name = addOn.name() + "-" + node;
+        Map<String, Object> container = Map.of(
+                "name", addOn.name(),
+                "image", addOn.image(),
+                "readinessProbe", Map.of("httpGet", Map.of("port", 8181, "path", "/ready")));
+        return new LiveObject(
+                new ObjectRef("v1", "Pod", NAMESPACE, name),
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "name", name,
+                                "namespace", NAMESPACE,
+                                "uid", name,
+                                "labels", addOn.labels(),
+                                "ownerReferences", List.of(Map.of("kind", "ReplicaSet", "name", addOn.name()))),
+                        "spec",
+                        Map.of("nodeName", node, "containers", List.of(container)),
+                        "status",
+                        Map.of("phase", "Running", "conditions", List.of(Map.of("type", "Ready", "status", "True")))));
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.kubernetes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.port.KubernetesProbes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class Fabric8KubernetesProbesIT {
+    private static final ObjectRef POD = new ObjectRef("v1", "Pod", "kube-system", "coredns-0");
+    private static final String PROXY = "GET /api/v1/namespaces/kube-system/pods/coredns-0:8181/proxy/ready";
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private FakeApiServer server;
+    private Fabric8KubernetesApiFactory apis;
+    private KubernetesProbes probes;
+
+    @BeforeEach
+    void open() throws Exception {
+        server = FakeApiServer.start("server");
+        apis = new Fabric8KubernetesApiFactory(server.port(), TIMEOUT);
+        probes = apis.open("127.0.0.1", FakeApiServer.kubeconfig()).probes();
+    }
+
+    @AfterEach
+    void close() {
+        apis.close();
+        server.close();
+    }
+
+    @Test
+    void distinguishesUnreachablePodFromOtherErrors() throws Exception {
+        server.reply(PROXY, 200, "OK");
+        assertEquals(Optional.empty(), probes.findConnectFailure(POD, 8181, "/ready", TIMEOUT));
+
+        String failure = "error trying to reach service: dial tcp 10.42.0.5:8181: connect: no route to host";
+        server.reply(PROXY, 503, status(503, failure));
+        assertEquals(Optional.of(failure), probes.findConnectFailure(POD, 8181, "/ready", TIMEOUT));
+
+        server.reply(PROXY, 404, status(404, "pods not found"));
+        assertThrows(ProblemException.class, () -> probes.findConnectFailure(POD, 8181, "/ready", TIMEOUT));
+    }
+
+    @Test
+    void acceptsDuplicateAsProofOfWriteAndNamesAlarm() throws Exception {
+        server.reply("POST /api/v1/namespaces", 409, status(409, "already exists"));
+        probes.requireWritable();
+        assertTrue(server.bodies.getFirst().contains("\"name\":\"kube-system\""), server.bodies::toString);
+
+        server.reply("POST /api/v1/namespaces", 500, status(500, "etcdserver: mvcc: database space exceeded"));
+        Problem alarm =
+                assertThrows(ProblemException.class, probes::requireWritable).problem();
+        assertEquals(ProblemCode.ETCD_ALARM, alarm.code());
+        assertEquals(RetryHint.AFTER_FIX, alarm.retry());
+    }
+
+    @Test
+    void reportsRefusedExecAsProblem() {
+        server.reply("GET /api/v1/namespaces/kube-system/pods/coredns-0/exec", 403, status(403, "forbidden"));
+        assertThrows(ProblemException.class, () -> probes.exec(POD, "coredns", List.of("env", "A=b c"), TIMEOUT));
+        assertTrue(
+                server.requests.getFirst().endsWith("container=coredns&command=env&command=A=b+c"),
+                server.requests::toString);
+    }
+
+    private static String status(int code, String message) {
+        return "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":%d,\"message\":\"%s\"}"
+                .formatted(code, message);
+    }
+}
