@@ -11,6 +11,7 @@ have() { command -v "$1" >/dev/null 2>&1; }
 # Reports the node's IP addresses and what it knows about the LAN.
 own() {
   ip -o -4 addr show 2>/dev/null | awk '{d = "static"; for (i = 5; i <= NF; i++) if ($i == "dynamic") d = "dynamic"; print "net.address=" $2, $4, d}'
+  ip -o -6 addr show scope global 2>/dev/null | awk '!/ (temporary|deprecated|tentative) / {sub("/.*", "", $4); print "net.ipv6=" $2, $4, (/ dynamic / ? "dynamic" : "static")}'
   ip -o link show 2>/dev/null | awk '{n = $2; sub(":$", "", n); sub("@.*", "", n); m = ""; l = ""; for (i = 3; i < NF; i++) {if ($i == "mtu") m = $(i + 1); if ($i == "link/ether") l = $(i + 1)} if (l != "") print "net.link=" n, l, m}'
 }
 lan() {

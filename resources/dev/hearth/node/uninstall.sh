@@ -6,7 +6,8 @@ LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin
 for u in k3s k3s-agent; do systemctl disable "$u" 2>/dev/null; done
 if [ -x /usr/local/bin/k3s-killall.sh ]; then
-  /usr/local/bin/k3s-killall.sh >/dev/null 2>&1
+  # The script would clear all routes that the node advertises in Tailscale, so it runs with that command disabled.
+  ( tailscale() { :; }; . /usr/local/bin/k3s-killall.sh ) </dev/null >/dev/null 2>&1
 else
   for u in k3s k3s-agent; do systemctl stop "$u" 2>/dev/null; done
 fi
@@ -20,10 +21,7 @@ done
 if [ -n "$ours" ]; then
   awk '$2 ~ "^/var/lib/(rancher/k3s|kubelet)/" {print $2}' /proc/self/mounts | sort -r | while read -r m; do umount -f -l "$m"; done
   rm -rf /var/lib/rancher/k3s
-  for s in k3s k3s-agent; do
-    [ -x "/usr/local/bin/$s-uninstall.sh" ] && "/usr/local/bin/$s-uninstall.sh" >/dev/null 2>&1
-  done
-  # Finish the work of those scripts in case one of them was interrupted.
+  # k3s-uninstall.sh is not used, because it also clears the Tailscale routes and removes the user's k3s-selinux package.
   for d in cni0 flannel.1 flannel-v6.1 flannel-wg flannel-wg-v6 kube-ipvs0; do ip link delete "$d" 2>/dev/null; done
   for v in iptables ip6tables; do
     if command -v "$v-save" >/dev/null && "$v-save" 2>/dev/null | grep -qE '^:(KUBE-|CNI-|FLANNEL)'; then
@@ -36,6 +34,7 @@ if [ -n "$ours" ]; then
   rm -rf /var/log/pods /var/log/containers
   for u in k3s k3s-agent; do rm -f "/etc/systemd/system/$u.service" "/etc/systemd/system/$u.service.env"; rm -rf "/run/systemd/system/$u.service.d"; done
   systemctl daemon-reload
+  for u in k3s k3s-agent; do systemctl reset-failed "$u" 2>/dev/null; done
   for f in kubectl crictl ctr; do [ "$(readlink "/usr/local/bin/$f")" = k3s ] && rm -f "/usr/local/bin/$f"; done
   rm -f /usr/local/bin/k3s /usr/local/bin/k3s-killall.sh /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh
   rm -rf /etc/rancher/k3s

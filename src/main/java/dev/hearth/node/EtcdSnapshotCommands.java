@@ -8,7 +8,8 @@ import java.time.Duration;
 public final class EtcdSnapshotCommands {
     /**
      * Lists the snapshot files and also the server's live etcd database. The database is omitted while a restore from
-     * another source is in progress, because it may be incomplete. $1 is the snapshot directory.
+     * another source is in progress, because it may be incomplete. $1 is the snapshot directory, and $2 the db
+     * directory.
      */
     private static final String LIST = """
             echo survey=1
@@ -16,7 +17,7 @@ public final class EtcdSnapshotCommands {
               case $f in *.part) continue ;; esac
               [ -f "$f" ] && echo "snapshot=$(stat -c '%s %Y' "$f") $(basename "$f")"
             done
-            d=${1%/*}
+            d=$2
             n=$d/etcd/member/snap/db
             case $(cat "$d/../hearth-restore" 2>/dev/null) in
               '' | now@*' resetting '* | now@*' restored '*) [ ! -f "$n" ] || echo "now=$(stat -c '%s %Y' "$n")" ;;
@@ -66,8 +67,9 @@ public final class EtcdSnapshotCommands {
     private EtcdSnapshotCommands() {}
 
     /** Lists the snapshots. {@link EtcdSnapshotListParser#parse} parses the output. */
-    static RemoteCommand list() {
-        return RemoteCommand.script("list-snapshots", LIST, K3sPaths.SNAPSHOTS).asRoot();
+    static RemoteCommand list(String directory) {
+        return RemoteCommand.script("list-snapshots", LIST, directory, K3sPaths.DATA + "/server/db")
+                .asRoot();
     }
 
     /** Takes a snapshot. k3s appends the node name and a timestamp to the name. */

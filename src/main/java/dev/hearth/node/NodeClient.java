@@ -102,9 +102,9 @@ public final class NodeClient {
                 node, runChecked(NodeCommands.k3sProcess(unit)).stdout());
     }
 
-    public List<EtcdSnapshot> listSnapshots() throws ProblemException, InterruptedException {
+    public List<EtcdSnapshot> listSnapshots(String directory) throws ProblemException, InterruptedException {
         return EtcdSnapshotListParser.parse(
-                node, runChecked(EtcdSnapshotCommands.list()).stdout());
+                node, runChecked(EtcdSnapshotCommands.list(directory)).stdout());
     }
 
     public void startUnit(String unit) throws ProblemException, InterruptedException {

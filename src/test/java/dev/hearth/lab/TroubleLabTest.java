@@ -179,6 +179,7 @@ class TroubleLabTest {
                             () -> apply.output()
                                     .lines()
                                     .anyMatch(line -> line.contains("node3/join-server")
+                                            && line.contains("\"suspect\"")
                                             && line.matches(".*\"ssh-(unreachable|connection-lost)\".*"))));
         } finally {
             Lab.run("boot", "node3");

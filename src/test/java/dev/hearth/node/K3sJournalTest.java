@@ -81,6 +81,7 @@ class K3sJournalTest {
                 "level=info msg=\"Waiting to retrieve agent configuration; server is not ready: https://127.0.0.1:6444/v1-k3s/serving-kubelet.crt: 503 Service Unavailable\"",
                 "level=error msg=\"Sending HTTP/1.1 503 response to 127.0.0.1:%d: runtime core not ready\"",
                 "level=info msg=\"Waiting for API server to become available\"",
+                "E0115 08:00:00.1 812 options.go:60] The manifest file is empty, ignoring.",
                 "level=error msg=\"Failed to check local etcd status for learner management: rpc not supported for learner\"",
                 "E0115 08:00:00.1 812 kubelet.go:2902] \"Container runtime network not ready\" networkReady=\"cni plugin not initialized\"",
                 "E0115 08:00:00.1 812 nodelease.go:49] \"Failed to get node\" err=\"nodes \\\"node2\\\" not found\"",

@@ -23,8 +23,9 @@ class SnapshotScriptTest {
     Path folder;
 
     private List<EtcdSnapshot> list(Path directory) throws Exception {
-        List<String> argv = new ArrayList<>(EtcdSnapshotCommands.list().argv());
-        argv.set(argv.size() - 1, directory.toString());
+        List<String> argv =
+                new ArrayList<>(EtcdSnapshotCommands.list(directory.toString()).argv());
+        argv.set(argv.size() - 1, folder.resolve("db").toString());
         Process shell = new ProcessBuilder(argv).start();
         return EtcdSnapshotListParser.parse(
                 "node1", new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
@@ -43,10 +44,9 @@ class SnapshotScriptTest {
         assertEquals(List.of(), list(folder.resolve("none")));
     }
 
-    /** The script finds the live etcd database relative to the snapshot directory. */
     @Test
     void listsLiveEtcdDatabaseUnlessRestoreFromAnotherSourceIsUnfinished() throws Exception {
-        Path snapshots = Files.createDirectories(folder.resolve("db/snapshots"));
+        Path snapshots = Files.createDirectories(folder.resolve("elsewhere"));
         Files.writeString(
                 Files.createDirectories(folder.resolve("db/etcd/member/snap")).resolve("db"), "123");
         assertEquals(

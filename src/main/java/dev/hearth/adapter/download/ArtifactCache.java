@@ -27,9 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Downloads release files into a cache that several clusters and several Hearth processes can share. */
 public final class ArtifactCache implements ArtifactRepository {
+    private static final String CHECKSUM_SUFFIX = ".sha256sum";
+
     private final Path folder;
     private final ContentAddressedStore contentStore;
     private final FirstSeenChecksums firstSeenChecksums;
+    private final CachePruner pruner;
     private final HttpDownloader http;
     private final UrlReader reader;
     private final DownloadSpeedStore downloadSpeeds;
@@ -85,6 +88,7 @@ public final class ArtifactCache implements ArtifactRepository {
         this.folder = folder;
         this.contentStore = new ContentAddressedStore(folder, verificationCache);
         this.firstSeenChecksums = firstSeenChecksums;
+        this.pruner = new CachePruner(folder);
         this.http = http;
         this.reader = new UrlReader(http);
         this.downloadSpeeds = new DownloadSpeedStore(folder.resolve("speed"), System::nanoTime);
@@ -132,8 +136,12 @@ public final class ArtifactCache implements ArtifactRepository {
                 checksum = new ExpectedChecksum(fetchPublishedChecksum(download, watchdog), ChecksumSource.PUBLISHED);
             }
             Optional<CachedFile> cachedFile = findInCache(download, checksum);
+            boolean firstUse = checksum.sha256() == null;
+            if (cachedFile.isEmpty() && firstUse) {
+                checksum = findInstallerChecksum(download, watchdog).orElse(checksum);
+            }
             CachedFile fetched = cachedFile.isPresent() ? cachedFile.get() : download(download, checksum, watchdog);
-            if (fetched.checksumSource() == ChecksumSource.FIRST_SEEN && checksum.sha256() == null) {
+            if (firstUse) {
                 firstSeenChecksums.record(download.name(), download.url(), fetched.sha256());
             }
             return fetched;
@@ -236,8 +244,35 @@ public final class ArtifactCache implements ArtifactRepository {
                             .orElse(null),
                     ChecksumSource.PUBLISHED);
         }
+        Optional<String> recorded = firstSeenChecksums.findSha256(download.name());
+        boolean published = contentStore
+                .findIndexEntry(download.url())
+                .filter(entry -> (download.url() + CHECKSUM_SUFFIX).equals(entry.checksums())
+                        && recorded.equals(Optional.of(entry.sha256())))
+                .isPresent();
         return new ExpectedChecksum(
-                firstSeenChecksums.findSha256(download.name()).orElse(null), ChecksumSource.FIRST_SEEN);
+                recorded.orElse(null), published ? ChecksumSource.PUBLISHED : ChecksumSource.FIRST_SEEN);
+    }
+
+    /**
+     * Returns the checksum that k3s publishes next to its installer. Old releases and many mirrors lack that file, and
+     * some servers then respond with 403 or a web page instead of 404.
+     */
+    private Optional<ExpectedChecksum> findInstallerChecksum(ReleaseFile download, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        if (!download.url().endsWith("/install.sh")) {
+            return Optional.empty();
+        }
+        try {
+            return reader.readSmallFile(URI.create(download.url() + CHECKSUM_SUFFIX), transfer)
+                    .flatMap(list -> new ChecksumList(list).findChecksum(URI.create(download.url())))
+                    .map(sha256 -> new ExpectedChecksum(sha256, ChecksumSource.PUBLISHED));
+        } catch (ProblemException e) {
+            if (e.problem().retry() == RetryHint.SOON) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private Optional<CachedFile> findInCache(ReleaseFile download, ExpectedChecksum checksum) throws IOException {
@@ -246,6 +281,7 @@ public final class ArtifactCache implements ArtifactRepository {
             sha256 = contentStore.findIndexEntry(download.url()).map(ContentAddressedStore.IndexEntry::sha256);
         }
         Optional<Path> file = sha256.isPresent() ? contentStore.findVerified(sha256.get()) : Optional.empty();
+        file.ifPresent(pruner::recordUse);
         return file.isPresent()
                 ? Optional.of(toFetched(file.get(), sha256.orElseThrow(), checksum.provenance()))
                 : Optional.empty();
@@ -286,8 +322,13 @@ public final class ArtifactCache implements ArtifactRepository {
             throw DownloadErrors.notAFile(download.url(), HtmlDetector.MEDIA_TYPE);
         }
         Path file = contentStore.store(part, actual);
-        contentStore.writeIndexEntry(
-                new ContentAddressedStore.IndexEntry(download.url(), actual, download.checksums()));
+        contentStore.writeIndexEntry(new ContentAddressedStore.IndexEntry(
+                download.url(),
+                actual,
+                download.checksums() == null && checksum.provenance() == ChecksumSource.PUBLISHED
+                        ? download.url() + CHECKSUM_SUFFIX
+                        : download.checksums()));
+        pruner.prune();
         return toFetched(file, actual, checksum.provenance());
     }
 

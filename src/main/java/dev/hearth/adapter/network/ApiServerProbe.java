@@ -2,7 +2,6 @@
 package dev.hearth.adapter.network;
 
 import dev.hearth.adapter.TimeLimiter;
-import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -64,14 +63,14 @@ final class ApiServerProbe {
         return Optional.of(new ApiPingResult(pong, ping.sans(), pong ? caSha256(address, timeout, trustManager) : ""));
     }
 
-    /** Hashes the exact bytes of the CA bundle, as k3s does (clientaccess/token.go). Reuses the connection. */
+    /** Hashes the CA bundle as k3s does. Reuses the connection. */
     private String caSha256(Ipv4 address, Duration timeout, InspectingTrustManager trustManager)
             throws InterruptedException {
         try {
             ProbeResponse response =
                     TimeLimiter.call(overallTimeout(timeout), () -> get(address, CACERTS_PATH, timeout, trustManager));
             return response.status() == 200 && response.text().startsWith("-----BEGIN CERTIFICATE-----")
-                    ? Sha256.hexOf(response.body())
+                    ? K3sCaHash.of(response.body())
                     : "";
 
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesObjects;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -59,7 +60,19 @@ public record EvictablePods(List<LiveObject> pods) {
 
     private static boolean usesEmptyDir(LiveObject pod) {
         return pod.items("spec", "volumes").stream()
-                .anyMatch(volume -> volume.content().containsKey("emptyDir"));
+                .anyMatch(volume ->
+                        volume.content().containsKey("emptyDir") && !isMountedOnlyAtTmp(pod, volume.text("name")));
+    }
+
+    /** Such a volume holds no data. It gives a read-only container, such as metrics-server, its temporary directory. */
+    private static boolean isMountedOnlyAtTmp(LiveObject pod, Optional<String> volume) {
+        return pod.items("spec", "containers").stream()
+                .flatMap(container -> container.items("volumeMounts").stream())
+                .filter(mount -> mount.text("name").equals(volume))
+                .map(mount -> mount.text("mountPath").orElse(""))
+                .distinct()
+                .toList()
+                .equals(List.of("/tmp"));
     }
 
     public LocalizableMessage summary() {

@@ -6,6 +6,7 @@ import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
@@ -23,6 +24,7 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.AdoptedClusterRules;
 import dev.hearth.provision.k3s.config.NodeConfigFile;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.provision.step.StepIds;
@@ -70,6 +72,10 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Optional<Problem> missingIpv6 = AdoptedClusterRules.findMissingIpv6(spec, node, context);
+        if (missingIpv6.isPresent()) {
+            return new ProbeResult.Impossible(missingIpv6.get());
+        }
         NodeClient shell = ports.shell(node);
         Optional<String> text = shell.readFile(K3sPaths.CONFIG);
         if (text.isEmpty()) {

@@ -94,7 +94,7 @@ final class FindSnapshotStep implements Step {
         }
         for (NodeSpec server : members) {
             NodeClient shell = ports.shell(server);
-            List<EtcdSnapshot> snapshots = shell.listSnapshots();
+            List<EtcdSnapshot> snapshots = SnapshotDirectory.list(shell);
             available.addAll(snapshots.reversed().stream()
                     .filter(each -> each.origin() != EtcdSnapshot.Origin.NOW)
                     .map(EtcdSnapshot::name)

@@ -17,7 +17,6 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.node.EtcdSnapshotCommands;
-import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.RestoreMarker;
 import dev.hearth.provision.context.StepPorts;
@@ -85,7 +84,7 @@ final class ResetClusterStep implements Step {
                 SnapshotRestoreConfigs.resetConfig(spec, source, context).render());
         String file = snapshot.equals(EtcdSnapshot.currentStateName(source.name()))
                 ? ""
-                : K3sPaths.SNAPSHOTS + "/" + snapshot;
+                : SnapshotDirectory.of(shell) + "/" + snapshot;
         try {
             shell.runChecked(EtcdSnapshotCommands.resetCluster(
                     CONFIG, file, marker.restored().text(), marker.resetting().text()));

@@ -41,7 +41,7 @@ public final class SnapshotPlanFactory {
         Set<String> beingRestored = new HashSet<>();
         for (NodeSpec server : spec.servers()) {
             try {
-                found.addAll(ports.shell(server).listSnapshots());
+                found.addAll(SnapshotDirectory.list(ports.shell(server)));
                 RestoreMarker.readFrom(ports.shell(server))
                         .map(RestoreMarker::snapshot)
                         .ifPresent(beingRestored::add);

@@ -58,14 +58,15 @@ public final class TakeSnapshotStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec server = context.require(OutputKeys.EXISTING_CLUSTER).leadServer();
-        Optional<EtcdSnapshot> existing = ports.shell(server).listSnapshots().stream()
+        String directory = SnapshotDirectory.of(ports.shell(server));
+        Optional<EtcdSnapshot> existing = ports.shell(server).listSnapshots(directory).stream()
                 .filter(found -> found.name().startsWith(name + "-"))
                 .findFirst();
         return existing.map(found ->
                         ProbeResult.satisfied(MessageKey.SNAPSHOT_SAVED.of(found.name(), found.node(), found.bytes())))
                 .orElseGet(() -> ProbeResult.needed(
                         MessageKey.NOT_FOUND.of(name),
-                        new PlannedChange(PlannedChange.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, server.name())));
+                        new PlannedChange(PlannedChange.Verb.CREATE, directory + "/" + name, server.name())));
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.snapshot.SnapshotDirectory;
 import dev.hearth.provision.snapshot.TakeSnapshotStep;
 import java.time.Duration;
 import java.util.List;
@@ -70,7 +71,9 @@ final class TakePreUpgradeSnapshotStep implements Step {
     }
 
     private boolean hasRecentSnapshot(StepContext context) throws ProblemException, InterruptedException {
-        return ports.shell(context.require(OutputKeys.EXISTING_CLUSTER).leadServer()).listSnapshots().stream()
+        return SnapshotDirectory.list(
+                        ports.shell(context.require(OutputKeys.EXISTING_CLUSTER).leadServer()))
+                .stream()
                 .anyMatch(found -> found.name().startsWith(name + "-")
                         && found.createdAt().plus(MAX_AGE).isAfter(context.now()));
     }

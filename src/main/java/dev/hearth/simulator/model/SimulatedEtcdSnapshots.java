@@ -38,7 +38,7 @@ public final class SimulatedEtcdSnapshots {
 
     CommandResult execute(String command, List<String> args, Instant now) {
         return switch (command) {
-            case "list-snapshots" -> success(list(now));
+            case "list-snapshots" -> success(list(args.getFirst(), now));
             case "take-snapshot" -> take(args.getLast(), now);
             case "reset-cluster" -> resetResult(args.get(3));
             case "clear-etcd" -> clearEtcd(args.get(1));
@@ -63,13 +63,14 @@ public final class SimulatedEtcdSnapshots {
         };
     }
 
-    private String list(Instant now) {
+    private String list(String directory, Instant now) {
         StringBuilder text = new StringBuilder("survey=1\n");
-        files.forEach((name, snapshot) -> text.append("snapshot=6381600 ")
-                .append(snapshot.createdAt().getEpochSecond())
-                .append(' ')
-                .append(name)
-                .append('\n'));
+        files.forEach((path, snapshot) -> {
+            if (path.startsWith(directory + "/")) {
+                text.append("snapshot=6381600 %d %s\n"
+                        .formatted(snapshot.createdAt().getEpochSecond(), path.substring(directory.length() + 1)));
+            }
+        });
         boolean hasOwnData = node.file(K3sPaths.RESTORE_MARKER)
                 .filter(marker -> !marker.text().startsWith(EtcdSnapshot.currentStateName(node.name()) + " "))
                 .isEmpty();
@@ -84,7 +85,13 @@ public final class SimulatedEtcdSnapshots {
             return new CommandResult(1, "", "level=fatal msg=\"Error: connection refused\"\n");
         }
         String name = prefix + "-" + node.name() + "-" + now.getEpochSecond();
-        files.put(name, new StoredSnapshot(now, world.cluster().captureState()));
+        String directory = node.service()
+                .flags()
+                .values()
+                .getOrDefault("etcd-snapshot-dir", List.of(K3sPaths.SNAPSHOTS))
+                .getLast();
+        files.put(
+                directory + "/" + name, new StoredSnapshot(now, world.cluster().captureState()));
         return success("level=info msg=\"Snapshot " + name + " saved.\"\n");
     }
 
@@ -130,9 +137,8 @@ public final class SimulatedEtcdSnapshots {
                 .flatMap(file -> K3sConfig.parse(file.text()))
                 .filter(config -> !config.values().containsKey("server"))
                 .isPresent();
-        StoredSnapshot snapshot = path.isEmpty()
-                ? new StoredSnapshot(now, world.cluster().captureState())
-                : files.get(path.substring(path.lastIndexOf('/') + 1));
+        StoredSnapshot snapshot =
+                path.isEmpty() ? new StoredSnapshot(now, world.cluster().captureState()) : files.get(path);
         if (standalone
                 && snapshot != null
                 && node.file(path).isEmpty()

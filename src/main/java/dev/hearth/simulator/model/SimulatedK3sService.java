@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The k3s service of one node, as systemd sees it. It starts, contacts the server that it joins, and is restarted every
@@ -30,6 +31,25 @@ public final class SimulatedK3sService {
     private static final Duration MEMBER_START_TIME = Duration.ofSeconds(5);
     private static final Duration SLOW_JOIN_DELAY = Duration.ofMinutes(2);
     private static final int MAX_JOURNAL_LINES = 200;
+
+    /** The flags that a joining server must share with the others (docs/facts.md, k3s: settings), except ServiceLB. */
+    private static final List<String> CRITICAL_FLAGS = List.of(
+            "cluster-cidr",
+            "cluster-dns",
+            "cluster-domain",
+            "service-cidr",
+            "disable-cloud-controller",
+            "disable-helm-controller",
+            "disable-network-policy",
+            "secrets-encryption",
+            "secrets-encryption-provider",
+            "embedded-registry",
+            "flannel-backend",
+            "flannel-ipv6-masq",
+            "flannel-external-ip",
+            "egress-selector-mode",
+            "supervisor-metrics");
+
     private final SimulatedNode node;
     private final SimulatedWorld world;
     private final Deque<String> journal = new ArrayDeque<>();
@@ -317,6 +337,13 @@ public final class SimulatedK3sService {
                     + (isServer() ? "/server/db/etcd/member/wal/0.tmp" : "/agent/client-ca.crt")
                     + ": no space left on device");
         }
+        if (needsToJoin()
+                && !setting("node-ip").contains(":")
+                && otherServerFlags()
+                        .anyMatch(other -> other.values().getOrDefault("cluster-cidr", List.of()).stream()
+                                .anyMatch(cidr -> cidr.contains(":")))) {
+            return Optional.of("cluster-cidr and node-ip must share the same IP version (IPv4, IPv6 or dual-stack)");
+        }
         if (!isServer() || !needsToJoin()) {
             return Optional.empty();
         }
@@ -324,7 +351,9 @@ public final class SimulatedK3sService {
         if (connectionError.isPresent()) {
             return connectionError;
         }
-        if (!cluster.agentToken().endsWith(agentToken())) {
+        if (!cluster.agentToken().endsWith(agentToken())
+                || otherServerFlags()
+                        .anyMatch(other -> CRITICAL_FLAGS.stream().anyMatch(key -> !flags.satisfies(key, other)))) {
             return Optional.of(
                     "failed to validate server configuration: critical configuration value mismatch between servers");
         }
@@ -387,6 +416,14 @@ public final class SimulatedK3sService {
             return Optional.of("token CA hash does not match the Cluster CA certificate hash");
         }
         return accepted ? Optional.empty() : Optional.of("token is not valid");
+    }
+
+    private Stream<K3sFlags> otherServerFlags() {
+        return world.nodes().stream()
+                .filter(other -> world.cluster().isMember(other))
+                .map(SimulatedNode::service)
+                .filter(service -> service.isServer() && service.isRunning())
+                .map(SimulatedK3sService::flags);
     }
 
     private String setting(String key) {

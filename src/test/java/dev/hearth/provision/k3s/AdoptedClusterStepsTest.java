@@ -71,6 +71,29 @@ class AdoptedClusterStepsTest {
     }
 
     @Test
+    void joiningDualStackClusterNeedsIpv6NodeIp() throws Exception {
+        NodeSpec node = spec.nodes().getLast();
+        fixture.with(
+                OutputKeys.ADOPTED_SETTINGS,
+                K3sFlags.ofArguments(List.of("--cluster-cidr=10.42.0.0/16,fd00:42::/56", "--supervisor-metrics")));
+        assertEquals(
+                ProblemCode.ADD_IPV6_MISSING,
+                assertInstanceOf(
+                                ProbeResult.Impossible.class,
+                                new WriteK3sConfigStep(spec, node, fixture.ports()).probe(fixture))
+                        .problem()
+                        .code());
+        fixture.withFacts(
+                3, "net.ipv6=eth1 fd00::1 static\nnet.ipv6=eth0 2001:db8::13 dynamic\nnet.ipv6=eth0 fd00::13 static\n");
+        K3sConfig config = NodeConfigs.of(spec, node, fixture);
+        assertEquals("192.168.5.13,fd00::13", config.values().get("node-ip"));
+        assertEquals("true", config.values().get("supervisor-metrics"));
+        assertEquals(
+                config.values(),
+                K3sConfig.parse(config.render().revealText()).orElseThrow().values());
+    }
+
+    @Test
     void joiningServerCopiesClusterSettings() {
         fixture.with(
                 OutputKeys.ADOPTED_SETTINGS,

@@ -39,6 +39,11 @@ class DrainNodeStepTest {
     @Test
     void listsPermanentLossesInAdvance() throws Exception {
         cluster.addPod("scratch", "ReplicaSet", ", volumes: [{name: tmp, emptyDir: {}}]", "Running");
+        cluster.addPod(
+                "metrics-server",
+                "ReplicaSet",
+                ", volumes: [{name: t, emptyDir: {}}], containers: [{volumeMounts: [{name: t, mountPath: /tmp}]}]",
+                "Running");
         cluster.addPod("bare", "", "", "Running");
         cluster.addPod("web", "ReplicaSet", ", volumes: [{name: tmp, configMap: {name: web}}]", "Running");
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster));

@@ -7,10 +7,14 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.StepContext;
 import dev.hearth.node.K3sConfig;
 import dev.hearth.node.K3sFlags;
 import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +43,7 @@ public final class AdoptedClusterRules {
             "secrets-encryption",
             "secrets-encryption-provider",
             "embedded-registry",
+            "supervisor-metrics",
             "disable",
             "disable-cloud-controller",
             "disable-helm-controller",
@@ -68,6 +73,37 @@ public final class AdoptedClusterRules {
             }
         }
         return result;
+    }
+
+    /** Returns whether the imported cluster has IPv6 pod addresses. Every node then needs an IPv6 node IP. */
+    static boolean needsIpv6(ClusterSpec spec, StepContext context) {
+        return spec.isAdopted()
+                && context.find(OutputKeys.ADOPTED_SETTINGS).stream()
+                        .flatMap(flags -> flags.values().getOrDefault("cluster-cidr", List.of()).stream())
+                        .anyMatch(cidr -> cidr.contains(":"));
+    }
+
+    /** Returns an IPv6 address of the interface that has the node's IPv4 address, preferably a static one. */
+    static Optional<String> findIpv6(NodeSpec node, NodeFacts facts) {
+        Optional<String> networkInterface = facts.interfaceOf(node.address());
+        return facts.raw().fields("net.ipv6").stream()
+                .filter(fields -> fields.length == 3
+                        && networkInterface.equals(Optional.of(fields[0]))
+                        && fields[1].matches("[0-9a-f:]+"))
+                .min(Comparator.comparing((String[] fields) -> !fields[2].equals("static"))
+                        .thenComparing(fields -> fields[1]))
+                .map(fields -> fields[1]);
+    }
+
+    /** Returns a problem if the node cannot join a dual-stack cluster because it has no IPv6 address. */
+    public static Optional<Problem> findMissingIpv6(ClusterSpec spec, NodeSpec node, StepContext context) {
+        return needsIpv6(spec, context)
+                        && findIpv6(node, context.require(OutputKeys.facts(node.name())))
+                                .isEmpty()
+                ? Optional.of(Problem.blocking(
+                        ProblemCode.ADD_IPV6_MISSING,
+                        Map.of("node", node.name(), "address", node.address().toString())))
+                : Optional.empty();
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.node.K3sProcessInfo;
 import dev.hearth.node.NodeClient;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * k3s settings from outside Hearth's config.yaml: files in config.yaml.d and flags on the unit's command line, both of
@@ -52,6 +54,21 @@ public record K3sConfigOverrides(Set<String> keys, Optional<Problem> conflict) {
                     .map(key -> conflictProblem(node, path + ":" + lineNumber(text, key), key)));
         }
         return new K3sConfigOverrides(keys, conflict);
+    }
+
+    /** Returns a setting's value from the command line, or else from the last configuration file that has it. */
+    public static Optional<String> findEffectiveValue(String key, String unit, NodeClient shell)
+            throws ProblemException, InterruptedException {
+        K3sProcessInfo process = shell.k3sProcess(unit);
+        List<String> values = process.commandLineFlags().values().get(key);
+        List<String> files = Stream.concat(process.dropIns().reversed().stream(), Stream.of(K3sPaths.CONFIG))
+                .toList();
+        for (int i = 0; values == null && i < files.size(); i++) {
+            values = toFlags(parse(shell.readFile(files.get(i)).orElse("")))
+                    .values()
+                    .get(key);
+        }
+        return values == null || values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
     }
 
     private static Optional<String> findConflictingKey(K3sFlags actual, K3sFlags desired) {

@@ -73,6 +73,12 @@ public final class NodeConfigs {
                 ? node.networkInterface()
                 : facts.interfaceOf(node.address()).orElseThrow();
         K3sConfig config = plannedConfig(spec, node).with(FLANNEL_INTERFACE, networkInterface);
+        Optional<String> ipv6 = AdoptedClusterRules.needsIpv6(spec, context)
+                ? AdoptedClusterRules.findIpv6(node, facts)
+                : Optional.empty();
+        if (ipv6.isPresent()) {
+            config = config.with("node-ip", node.address() + "," + ipv6.get());
+        }
         if (node.role() == NodeRole.SERVER) {
             config = spec.isAdopted()
                     ? AdoptedClusterRules.withClusterSettings(context.require(OutputKeys.ADOPTED_SETTINGS), config)
