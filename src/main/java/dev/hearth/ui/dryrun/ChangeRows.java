@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.dryrun;
 
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
@@ -10,8 +11,12 @@ import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.TextMetrics;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -29,6 +34,7 @@ public final class ChangeRows {
     private final ChangeLabels labels;
     private final double componentWidth;
     private final double verbWidth;
+    private final Map<String, String> versions;
 
     /**
      * Creates the row builder.
@@ -36,10 +42,20 @@ public final class ChangeRows {
      * @param plan the plan whose component names determine the width of the first column
      */
     public ChangeRows(Plan plan, Texts texts) {
+        this(plan, List.of(), texts);
+    }
+
+    /** Creates a row builder that shows the versions of these components below their names. */
+    public ChangeRows(Plan plan, List<ComponentInfo> components, Texts texts) {
         this.labels = new ChangeLabels(texts);
+        this.versions = components.stream()
+                .collect(Collectors.toMap(component -> component.id().value(), ComponentInfo::version));
         this.componentWidth = TextMetrics.maxWidth(
-                plan.steps().stream()
-                        .map(step -> labels.component(step.info().component()))
+                Stream.concat(
+                                plan.steps().stream()
+                                        .map(step ->
+                                                labels.component(step.info().component())),
+                                versions.values().stream())
                         .distinct()
                         .toList(),
                 Fonts.TEXT,
@@ -72,7 +88,11 @@ public final class ChangeRows {
     public VBox rows(Map<String, List<PlannedChange>> byComponent) {
         VBox rows = new CachingVBox(4);
         byComponent.forEach((component, changes) -> {
-            Label componentLabel = Labels.singleLine(labels.component(component), "h-small", "h-muted");
+            VBox componentLabel =
+                    new CachingVBox(1, Labels.singleLine(labels.component(component), "h-small", "h-muted"));
+            Optional.ofNullable(versions.get(component))
+                    .ifPresent(version ->
+                            componentLabel.getChildren().add(Labels.singleLine(version, "h-small", "h-muted")));
             componentLabel.setMinWidth(componentWidth);
             componentLabel.setPrefWidth(componentWidth);
             VBox changeColumn = new CachingVBox(3);
@@ -83,6 +103,16 @@ public final class ChangeRows {
             rows.getChildren().add(row);
         });
         return rows;
+    }
+
+    /** Returns one section for each target of the changes, which all belong to one component. */
+    public List<Node> byTarget(List<PlannedChange> changes) {
+        Map<String, VBox> sections = new LinkedHashMap<>();
+        changes.forEach(change -> sections.computeIfAbsent(
+                        change.target(), target -> new CachingVBox(3, header(target)))
+                .getChildren()
+                .add(changeRow(change)));
+        return List.copyOf(sections.values());
     }
 
     private Node changeRow(PlannedChange change) {

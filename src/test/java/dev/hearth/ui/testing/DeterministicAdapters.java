@@ -83,6 +83,11 @@ public final class DeterministicAdapters extends ForwardingAdapters {
         }
 
         @Override
+        public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+            return step.predictChanges(context);
+        }
+
+        @Override
         public void apply(StepContext context) throws ProblemException, InterruptedException {
             clock.sleep(Duration.ZERO);
             step.apply(context);

@@ -361,7 +361,8 @@ class KeyboardTourIT {
                 "fold-node1",
                 "order-keep",
                 "review-files-more",
-                "review-facts");
+                "all-steps",
+                "component-changes-scroll");
         // Enter in the search field must not start the build.
         keyboard.tabTo("changes-search")
                 .type("write node2")

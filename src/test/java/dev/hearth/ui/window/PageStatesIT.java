@@ -309,7 +309,7 @@ class PageStatesIT {
                     window.session.wizard().next();
                 });
         state.assertProblems(ProblemCode.MIRROR_UNREACHABLE);
-        state.assertShows("changes", "http://mirror.home.arpa/hearth");
+        state.assertShows("review-problems", "http://mirror.home.arpa/hearth");
         state.assertDisabled("review-files-more");
     }
 
@@ -320,7 +320,7 @@ class PageStatesIT {
             layOut(window);
             click(window, "#review-save-plan");
             layOut(window);
-            ((ScrollPane) window.session.view().lookup("#review-facts")).setVvalue(1);
+            ((ScrollPane) window.session.view().lookup("#changes-scroll")).setVvalue(1);
         });
         state.assertShows("review-exported", "home.hearth.yaml");
     }

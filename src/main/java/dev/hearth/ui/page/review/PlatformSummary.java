@@ -27,7 +27,12 @@ final class PlatformSummary {
      *
      * @param key identifies its label, {@code review.platform.<key>}
      */
-    record Row(String key, String text) {}
+    record Row(String key, String text) {
+        /** Returns whether the row belongs in the sidebar instead of with the main settings. */
+        boolean isDetail() {
+            return key.equals("budget") || key.equals("argo");
+        }
+    }
 
     PlatformSummary(Texts texts) {
         this.texts = texts;

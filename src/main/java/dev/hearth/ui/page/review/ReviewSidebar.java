@@ -26,7 +26,7 @@ final class ReviewSidebar extends CachingVBox {
     private final VBox quorum = new CachingVBox(4);
     private final VBox unchanged = new CachingVBox(6);
     private final PlatformSummary facts;
-    private final PlatformSummaryCard platform;
+    private final SummaryGrid platform;
     // The displayed values are cached, because a dry run sends about a hundred updates and most change nothing here.
     private Optional<Quorum> shownQuorum = Optional.empty();
     private List<String> shownUnchanged = List.of();
@@ -35,7 +35,10 @@ final class ReviewSidebar extends CachingVBox {
         this.model = model;
         this.texts = texts;
         facts = new PlatformSummary(texts);
-        platform = new PlatformSummaryCard(texts);
+        platform = new SummaryGrid("review.platform.", texts);
+        Card platformCard = new Card(Icon.CLUSTER, texts.get("review.platform.title"), platform);
+        platformCard.visibleProperty().bind(platform.visibleProperty());
+        platformCard.managedProperty().bind(platform.visibleProperty());
         unchanged.setId("review-untouched");
         setSpacing(16);
         getChildren()
@@ -44,7 +47,7 @@ final class ReviewSidebar extends CachingVBox {
                         new DurationEstimateCard(model, texts),
                         new DownloadsCard(model, texts),
                         new PermissionsCard(model, texts),
-                        platform,
+                        platformCard,
                         new Card(Icon.UNTOUCHED, texts.get("review.untouched.title"), unchanged));
         model.stateProperty().subscribe(this::show);
     }
@@ -55,11 +58,15 @@ final class ReviewSidebar extends CachingVBox {
             quorum.getChildren()
                     .setAll(shownQuorum.stream().map(this::quorumRow).toList());
         }
-        platform.show(model.spec()
+        platform.show(model
+                .spec()
                 .map(spec -> facts.rows(
                         spec,
                         state.dryRun().evidence(WellKnownStepIds.CERTIFICATE).map(StepEvidence::message)))
-                .orElse(List.of()));
+                .orElse(List.of())
+                .stream()
+                .filter(PlatformSummary.Row::isDetail)
+                .toList());
         List<String> lines = new UnchangedItemsText(texts).lines(model.spec(), state);
         if (!lines.equals(shownUnchanged)) {
             shownUnchanged = lines;

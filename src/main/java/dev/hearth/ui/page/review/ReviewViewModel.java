@@ -76,6 +76,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private Optional<ComponentSteps> componentSteps = Optional.empty();
 
     private Optional<ClusterSpec> reviewedSpec = Optional.empty();
+    private final ReviewSelection selection;
     private final ChangeLabels labels;
     private final AsyncValue<DownloadEstimate> downloads;
     private final DryRunTask dryRunTask;
@@ -100,6 +101,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         this.durationHistory = durationHistory;
         this.context = context;
         this.model = context.draft();
+        this.selection = new ReviewSelection(components, context.texts(), context.clock());
         this.labels = new ChangeLabels(context.texts());
         this.downloads = new AsyncValue<>(context.background(), context.ui());
         this.dryRunTask = new DryRunTask(runPlan, context.background(), context.ui());
@@ -292,6 +294,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     @Override
     public void onPlanned(PreparedPlan prepared) {
         componentSteps = Optional.of(new ComponentSteps(prepared));
+        componentSteps.ifPresent(selection::start);
         setState(new State(
                 Phase.RUNNING, Optional.of(prepared), DryRunResult.empty(), Optional.empty(), Optional.empty()));
     }
@@ -305,6 +308,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     @Override
     public void onEntries(PreparedPlan prepared, List<JournalEntry> entries) {
         State current = state.get();
+        selection.apply(entries);
         boolean ended = DryRunTask.containsRunEnd(entries);
         DryRunResult dryRun = current.dryRun().with(entries, prepared);
         resumeState = ended ? resumeState.withDryRun(Optional.of(dryRun)) : resumeState;
@@ -416,6 +420,10 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 .orElse(List.of()));
         components.followMostUrgent();
         recompute();
+    }
+
+    ReviewSelection selection() {
+        return selection;
     }
 
     ComponentGraphViewModel components() {

@@ -10,6 +10,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -126,6 +127,9 @@ class ReviewPageIT {
                 Fx.get(() -> model.problems().getValue().stream()
                         .filter(Problem::isBlocking)
                         .toList()));
+        assertEquals("192.168.5.200", text("#review-vip"));
+        assertEquals("node4\u00a0(192.168.5.14)", text("#review-agents"));
+        assertShowsChangesAndStepsOfSelection();
         Fx.run(() -> ((ButtonBase) node("#fold-node4")).fire());
         assertTrue(Fx.get(() -> isShown("#changes-node4 .h-change-row")));
 
@@ -165,6 +169,26 @@ class ReviewPageIT {
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(stage.getScene().getRoot())));
+    }
+
+    private void assertShowsChangesAndStepsOfSelection() {
+        Fx.run(() -> model.selection().selectComponent(ComponentId.METALLB));
+        Screenshots.settle(stage);
+        assertTrue(Fx.get(() -> node("#component-changes").lookupAll(".h-subject").stream()
+                .anyMatch(label -> ((Labeled) label).getText().equals("IPAddressPool metallb-system/traefik"))));
+
+        Fx.run(() -> ((ButtonBase) node("#all-steps")).fire());
+        Screenshots.settle(stage);
+        assertTrue(Fx.get(() -> isShown("#run-detail")));
+        assertTrue(
+                text("#run-fact-changes").contains("Create Deployment metallb-system/controller"),
+                text("#run-fact-changes"));
+        Fx.run(() -> ((ButtonBase) node("#all-steps")).fire());
+        Screenshots.settle(stage);
+    }
+
+    private String text(String selector) {
+        return Fx.get(() -> ((Labeled) node(selector)).getText());
     }
 
     private Node node(String selector) {
