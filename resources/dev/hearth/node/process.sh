@@ -6,7 +6,8 @@ LC_ALL=C; TZ=UTC; export LC_ALL TZ
 all=$(systemctl show -p MainPID,ExecMainStartTimestamp,ExecStart,FragmentPath,DropInPaths "$1" 2>/dev/null)
 show() { printf '%s\n' "$all" | sed -n "s/^$1=//p"; }
 echo survey=1
-t=$(show ExecMainStartTimestamp)
+# The weekday and the zone are dropped, because the date of Rust coreutils 0.0.30 rejects them.
+t=$(show ExecMainStartTimestamp | awk 'NF > 2 {print $2, $3}')
 [ "$(show MainPID)" != 0 ] && [ -n "$t" ] && echo "started=$(date -d "$t" +%s)"
 for f in /etc/rancher/k3s/config.yaml /etc/rancher/k3s/registries.yaml; do [ -e "$f" ] && echo "written=$(stat -c %Y "$f") $f"; done
 for f in /etc/rancher/k3s/config.yaml.d/*.yaml /etc/rancher/k3s/config.yaml.d/*.yml; do [ -f "$f" ] && echo "drop=$f"; done

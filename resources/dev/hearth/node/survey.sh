@@ -172,7 +172,9 @@ fi
 rofs=no; for d in /usr/local/bin /etc /var/lib; do t=$(mktemp "$d/.hearth-XXXXXX" 2>/dev/null) && rm -f "$t" || rofs=$d; done; say os.readonly "$rofs"
 
 if have timedatectl; then say time.synced "$(timedatectl show -p NTPSynchronized --value 2>/dev/null)"; fi
-say res.disk "$(df -PkT "$disk" 2>/dev/null | awk 'NR == 2 {print $5, $3, $2}') $disk"
+# Prefer findmnt: for a bind mount, the df of Rust coreutils 0.0.30 reports the parent file system.
+d=$(findmnt -nb -o AVAIL,SIZE,FSTYPE -T "$disk" 2>/dev/null | awk 'NF == 3 {d = sprintf("%.0f %.0f %s", $1 / 1024, $2 / 1024, $3)} END {print d}')
+say res.disk "${d:-$(df -PkT "$disk" 2>/dev/null | awk 'NR == 2 {print $5, $3, $2}')} $disk"
 [ -r /sys/module/zfs/version ] && say res.zfs "$(cat /sys/module/zfs/version)"
 d=$(df -Pk "$disk" 2>/dev/null | awk 'NR == 2 {print $1}')
 # The disks behind the partition or volume. Only disks report their transport, such as USB.

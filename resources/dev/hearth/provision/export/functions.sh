@@ -23,17 +23,11 @@ ask() { # VARIABLE PROMPT: reads a secret without echoing it
   printf '\n' >&2
 }
 
-quoted() { # WORD...: quotes the words for any shell; quotes and backslashes are escaped outside the quoted parts
-  local word part line
+quoted() { # WORD...: quotes the words for sh on a single line, on which $nl stands for a newline
+  local word quote="'\\''" newline="'\"\$nl\"'"
   for word in "$@"; do
-    line=
-    while [ "$word" != "${word#*[\'\\]}" ]; do
-      part=${word%%[\'\\]*}
-      word=${word#"$part"}
-      line+="$part'\\${word:0:1}'"
-      word=${word:1}
-    done
-    printf "'%s' " "$line$word"
+    word=${word//\'/$quote}
+    printf "'%s' " "${word//$'\n'/$newline}"
   done
 }
 
@@ -50,21 +44,36 @@ select_node() { # NODE: sets $at to the node's index
   stop "Not connected to $1"
 }
 
-to() { # NODE LINE: runs a command line over SSH
-  ssh -F "$work/ssh_config" "$1" "$2"
+# The only text that a node's login shell parses, whether it is sh, fish or tcsh. It runs the first line that is not empty.
+login_command='exec /bin/sh -c '\''while IFS= read -r line; do case $line in ?*) eval "$line"; exit ;; esac; done'\'
+environment='export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+
+to() { # NODE LINE: runs a line of sh over SSH, passes standard input to it, and drops the output of start-up files
+  local mark="<hearth-$RANDOM$RANDOM$RANDOM>" script output
+  script="nl=\$(printf '\\n.'); nl=\${nl%.}; $environment; printf '$mark'; $2; printf '$mark%s$mark' \$?"
+  # The empty lines answer a start-up file that asks a question.
+  output=$({ printf '\n\n\n\n\n\n\n\n%s\n' "$script" && cat; } | ssh -F "$work/ssh_config" "$1" "$login_command") || true
+  local framed="$mark(.*)$mark([0-9]+)$mark" LC_ALL=C
+  if ! [[ $output =~ $framed ]]; then
+    # The output of a command that has started may contain secrets.
+    printf '%s\n' "${output%%"$mark"*}" "The SSH session with $1 ended before the command finished" >&2
+    return 255
+  fi
+  printf %s "${BASH_REMATCH[1]}"
+  return "${BASH_REMATCH[2]}"
 }
 
 connect() { # NODE: verifies the host key and that commands can run as root
-  local tries=0 way=password given=
-  if [ "$(to "$1" 'id -u' </dev/null)" = 0 ]; then
+  local tries=0 way=password given= user
+  user=$(to "$1" 'id -u' </dev/null) || stop "Cannot run commands on $1. See the error above."
+  if [ "$user" = 0 ]; then
     way=root
   elif to "$1" 'sudo -n true' </dev/null 2>/dev/null; then
     way=sudo
   else
-    to "$1" true </dev/null || stop "SSH login to $1 failed. See the error above."
     # Ask for each node, so that a compromised node does not receive the password of the others.
-    until [ -n "$given" ] && printf '%s\n' "$given" | to "$1" "sudo -k -S -p '' -- true" 2>/dev/null; do
-      if [ "$tries" -eq 3 ]; then stop "sudo on $1 rejected the password three times"; fi
+    until [ -n "$given" ] && printf '%s\n' "$given" | to "$1" "sudo -k -S -p '' -- true"; do
+      if [ "$tries" -eq 3 ]; then stop "sudo on $1 failed three times. See the errors above."; fi
       tries=$((tries + 1))
       ask given "sudo password for $1${password:+ (Enter reuses the previous one)}"
       given=${given:-$password}
@@ -77,15 +86,18 @@ connect() { # NODE: verifies the host key and that commands can run as root
 }
 
 feed() { # NODE WORD...: runs a command as root and passes standard input to it
-  local node=$1 line
+  local node=$1 skip='until [ "$line" = hearth-input ]; do IFS= read -r line || exit; done'
   shift
-  line="env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin $(quoted "$@")"
   select_node "$node"
   case ${rights[at]} in
-    root) to "$node" "$line" ;;
-    sudo) to "$node" "sudo -n -- $line" ;;
-    # -k makes sudo always read the password. Otherwise it could become the first line of the command's input.
-    password) { printf '%s\n' "${passwords[at]}" && cat; } | to "$node" "sudo -k -S -p '' -- $line" ;;
+    root) to "$node" "$(quoted "$@")" ;;
+    sudo) to "$node" "sudo -n -- $(quoted sh -c "$environment; exec \"\$@\"" hearth "$@")" ;;
+    # sudo may not read the password at all, and sudo-rs 0.2.5 reads up to 8 KiB past it. The input therefore follows
+    # some padding and a separator line, and everything before it is skipped.
+    password)
+      { printf '%s\n%8192s\nhearth-input\n' "${passwords[at]}" '' && cat || true; } |
+        to "$node" "sudo -k -S -p '' -- $(quoted sh -c "$environment; $skip; exec \"\$@\"" hearth "$@")"
+      ;;
   esac
 }
 

@@ -49,6 +49,7 @@ class ExportCommandIT extends AbstractCommandTest {
     void scriptConfiguresNodesLikeTheSteps() throws Exception {
         spec = export("control-plane", nodesWithAgent());
         FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
+        Files.createFile(fakeNodes.file("node2", "/sudo-rs"));
         FakeScriptNodes.ScriptResult result = fakeNodes.run(script, PASSWORD_INPUT);
         assertEquals(0, result.exitCode(), result::out);
 

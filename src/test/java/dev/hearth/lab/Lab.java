@@ -64,6 +64,12 @@ final class Lab {
         run("up", String.valueOf(count), "--fresh");
     }
 
+    /** Replaces all nodes with empty ones of the given kinds, which {@code src/lab/kinds.sh} describes. */
+    static void resetNodes(List<String> kinds) {
+        run(concat(concat(List.of("up"), kinds.toArray(String[]::new)), "--fresh")
+                .toArray(String[]::new));
+    }
+
     /** Returns the fingerprint of a node's SSH host key, read on the node itself. */
     static String hostKey(String node) {
         return ssh(node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub | cut -d' ' -f2")

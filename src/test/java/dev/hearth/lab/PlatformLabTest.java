@@ -12,8 +12,6 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -31,23 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlatformLabTest {
-    /**
-     * Lists files, interfaces, mounts, iptables chains, /32 addresses and processes. Skips what any Debian machine
-     * writes while it runs, such as logs (except pod logs), caches and nightly backups.
-     */
-    private static final String LIST_NODE_CONTENTS = """
-            find / -xdev \\( -path /proc -o -path /sys -o -path /tmp -o -path /var/tmp -o -path /var/log \\
-              -o -path /var/cache -o -path /var/lib/systemd -o -path /var/backups -o -path /var/lib/apt/daily_lock \\
-              -o -path /home \\) -prune -o -print
-            ls -d /var/log/pods /var/log/containers 2>/dev/null
-            ls /sys/class/net | sed 's/^/interface /'
-            awk '{print "mount " $2}' /proc/mounts
-            iptables-save | awk '/^:/ && $2 == "-" {print "chain " $1}'
-            ip -br -4 addr | awk '{$1 = $1; for (i = 3; i <= NF; i++) if ($i ~ /[/]32$/) print "address " $i}'
-            ps -eo comm= | grep -E 'k3s|containerd|kube|flannel|etcd' | sed 's/^/process /'
-            true
-            """;
-
     @TempDir
     static Path directory;
 
@@ -60,7 +41,7 @@ class PlatformLabTest {
         Lab.requireOffline("its ACME servers, Route 53 API and Git host");
         hearth = FullPlatformFixture.prepare(directory, 3);
         kubectl = hearth.kubectl();
-        emptyNodeContents = nodeContents("node1");
+        emptyNodeContents = NodeContents.of("node1");
     }
 
     @Test
@@ -182,7 +163,7 @@ class PlatformLabTest {
     void uninstallLeavesNothingOnNodes() {
         hearth.run("uninstall", "--confirm", "home").assertSuccess().report("uninstall three nodes");
         for (String node : List.of("node1", "node2", "node3")) {
-            Set<String> leftovers = nodeContents(node);
+            Set<String> leftovers = NodeContents.of(node);
             leftovers.removeAll(emptyNodeContents);
             assertEquals(Set.of(), leftovers, node);
         }
@@ -229,9 +210,5 @@ class PlatformLabTest {
 
     private static String dashboardStatus() {
         return FullPlatformFixture.httpStatus("traefik", "/dashboard/", SimulatedInternet.ACME_PRODUCTION_ROOT);
-    }
-
-    private static Set<String> nodeContents(String node) {
-        return Lab.ssh(node, LIST_NODE_CONTENTS).lines().collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -64,8 +64,8 @@ final class CommandChannel {
         int prompts = 0;
         try {
             opened.connect((int) connectTimeout.toMillis());
-            Signal signal = abandoned ? Signal.CLOSED : awaitLoginShell(stdin);
-            for (; signal != Signal.CLOSED && signal != Signal.FINISHED; signal = signals.take()) {
+            Signal signal = abandoned ? Signal.CLOSED : nextSignal(stdin);
+            for (; signal != Signal.CLOSED && signal != Signal.FINISHED; signal = nextSignal(stdin)) {
                 if (signal == Signal.READY) {
                     send(stdin, script.getBytes(StandardCharsets.UTF_8));
                 } else if (signal == Signal.STARTED) {
@@ -87,18 +87,22 @@ final class CommandChannel {
         return new Completion(out.result().orElse(null), out.isReady(), out.hasStarted(), exited, prompts, preamble());
     }
 
-    /**
-     * Waits for the first signal. A start-up file may be waiting for a line of input, so this sends empty lines in the
-     * meantime. /bin/sh ignores those that are left over.
-     */
-    private Signal awaitLoginShell(OutputStream stdin) throws InterruptedException {
-        while (true) {
+    /** Waits for the next signal, and meanwhile handles the prompts that have no marker. */
+    private Signal nextSignal(OutputStream stdin) throws InterruptedException {
+        while (!out.hasStarted()) {
             Signal signal = signals.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (signal != null) {
                 return signal;
             }
-            send(stdin, new byte[] {'\n'});
+            if (!out.isReady()) {
+                // A start-up file may be waiting for a line of input. /bin/sh ignores empty lines that are left over.
+                send(stdin, new byte[] {'\n'});
+            } else if (ExpiredPassword.isReportedIn(out.preamble())) {
+                // sudo is waiting for a password change, with its default prompt.
+                return Signal.CLOSED;
+            }
         }
+        return signals.take();
     }
 
     /**

@@ -214,7 +214,9 @@ final class JschRemoteHost implements RemoteHost {
         if (result != null) {
             return result;
         }
-        if (completion.started() || (!completion.exited() && completion.prompts() < 2)) {
+        boolean expired = ExpiredPassword.isReportedIn(completion.preamble());
+        boolean closedByHearth = expired || completion.prompts() > 1;
+        if (completion.started() || !(completion.exited() || closedByHearth)) {
             throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access().host()))
                     .withDetail(command.name() + (completion.exited() ? ": incomplete output" : ": no exit status"))
                     .withRetry(RetryHint.SOON)
@@ -224,9 +226,7 @@ final class JschRemoteHost implements RemoteHost {
             throw SudoErrorMapper.toProblem(access(), completion.preamble(), completion.prompts(), hadPassword)
                     .asException();
         }
-        ProblemCode code = ExpiredPassword.isReportedIn(completion.preamble())
-                ? ProblemCode.SSH_PASSWORD_EXPIRED
-                : ProblemCode.SSH_NO_SHELL;
+        ProblemCode code = expired ? ProblemCode.SSH_PASSWORD_EXPIRED : ProblemCode.SSH_NO_SHELL;
         throw Problem.blocking(code, Map.of("host", access().host(), "user", access().user()))
                 .withDetail(completion.preamble())
                 .asException();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests start-up files with /bin/sh as the login shell. {@code LoginShellLabTest} uses other shells. */
+/** Tests start-up files with /bin/sh as the login shell. {@code LoginLabTest} uses other shells. */
 class LoginShellIT extends AbstractSshTest {
     private static final RemoteCommand ECHO_INPUT =
             RemoteCommand.script("reads", "echo err >&2; cat; exit 5").withInput(Secret.of("input"));

@@ -217,6 +217,16 @@ class SudoIT extends AbstractSshTest {
     }
 
     @Test
+    void reportsExpiredPasswordWhileSudoWaitsForNewOne() throws Exception {
+        machine.installProgram("sudo", """
+                echo 'sudo: Account or password is expired, reset your password and try again' >&2
+                printf '[sudo] password for %%p: ' >&2
+                read -r line
+                """);
+        assertProblem(ProblemCode.SSH_PASSWORD_EXPIRED, () -> host.run(ECHO_INPUT));
+    }
+
+    @Test
     void rootNeedsNoSudo() throws Exception {
         machine.server.setPasswordAuthenticator((user, password, session) -> user.equals("root"));
         RemoteHost root = pinAndConnect(machine.access(BY_PASSWORD, "root", SUDO));
