@@ -2,8 +2,8 @@
 package dev.hearth.adapter.ssh;
 
 import com.jcraft.jsch.Identity;
+import dev.hearth.support.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,6 @@ import java.util.Optional;
  */
 final class CertificateIdentity implements Identity {
     private static final String TYPE_SUFFIX = "-cert-v01@openssh.com";
-    private static final int MAX_FILE_BYTES = 1 << 16;
 
     private final Identity key;
     private final String type;
@@ -35,8 +34,8 @@ final class CertificateIdentity implements Identity {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            String[] fields = new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.ISO_8859_1)
+        try {
+            String[] fields = new String(TextFile.readKey(file), StandardCharsets.ISO_8859_1)
                     .strip()
                     .split("\\s+", -1);
             if (fields.length < 2 || !fields[0].endsWith(TYPE_SUFFIX)) {

@@ -103,11 +103,15 @@ final class YamlTree {
      * Removes the document markers after the last value. YAML would read a trailing {@code ---} as a second document.
      */
     static String withoutEndMarkers(String text) {
-        String[] lines = text.split("\n", -1);
-        for (int i = lines.length - 1; i >= 0; i--) {
-            if (END_MARKER.matcher(lines[i].stripTrailing()).matches()) {
-                lines[i] = lines[i].substring(3).stripLeading();
-            } else if (!lines[i].isBlank() && !lines[i].strip().startsWith("#")) {
+        List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
+        for (int i = lines.size() - 1; i >= 0; i--) {
+            String line = lines.get(i);
+            if (END_MARKER.matcher(line.stripTrailing()).matches()) {
+                lines.remove(i);
+                if (line.contains("#")) {
+                    lines.add(i, line.substring(line.indexOf('#')));
+                }
+            } else if (!line.isBlank() && !line.strip().startsWith("#")) {
                 break;
             }
         }

@@ -84,8 +84,12 @@ record ParsedNode(
     /** Reports a user or port that the host and the node's own SSH settings give differently. */
     private static void checkAgreement(
             int index, String key, String inHost, String inSettings, DraftProblemCollector problems) {
-        if (!inHost.isEmpty() && !PastedText.isBlank(inSettings) && !inHost.equals(PastedText.clean(inSettings))) {
-            problems.addInvalid(FieldPath.node(index, "ssh." + key), inSettings, "same-as-host");
+        if (!inHost.isEmpty()) {
+            problems.parseOptional(
+                    FieldPath.node(index, "ssh." + key),
+                    inSettings,
+                    "same-as-host",
+                    text -> Optional.of(text).filter(inHost::equals));
         }
     }
 

@@ -105,7 +105,7 @@ class PrivateKeyFileIT {
         assertUnreadable("public", writeKeyFile("---- BEGIN SSH2 PUBLIC KEY ----\n"));
         assertUnreadable("certificate", writeKeyFile("-----BEGIN CERTIFICATE-----\nMIIC\n-----END CERTIFICATE-----\n"));
         assertUnreadable("format", writeKeyFile("Dear diary\n"));
-        assertUnreadable("format", writeKeyFile("x".repeat(1 << 17)));
+        assertUnreadable("large", writeKeyFile("x".repeat(1 << 17)));
     }
 
     @Test

@@ -172,7 +172,10 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
 
     /** Returns the new node's own SSH port, or else the cluster's default. Empty if the input is not a port. */
     private Optional<Integer> sshPort() {
-        String own = draft.get().nodes().get(index).ssh().port().strip();
+        String inHost =
+                SshDestination.split(draft.get().nodes().get(index).host()).port();
+        String own =
+                inHost.isEmpty() ? draft.get().nodes().get(index).ssh().port().strip() : inHost;
         String port = own.isEmpty() ? draft.get().ssh().port().strip() : own;
         if (port.isEmpty()) {
             return Optional.of(DEFAULT_SSH_PORT);
