@@ -31,7 +31,8 @@ lan() {
   return 0
 }
 echo survey=1
-say time.now "$(date +%s.%N)"
+now=$(date +%s.%N); case $now in *[!0-9.]* | *.) now=${now%%.*} ;; esac # BusyBox may not know %N
+say time.now "$now"
 say sudo.path "$given"
 
 if [ "${5:-}" = lan ]; then
@@ -60,6 +61,12 @@ done
 for s in $(awk '$1 == "search" {for (i = 2; i <= NF; i++) print $i}' /etc/resolv.conf 2>/dev/null | head -n 3); do
   { timeout 2 getent hosts "hearth-no-such-host.$s" >/dev/null 2>&1 && echo "$s" > "$work/wild.$s"; } &
 done
+# Query each IPv4 DNS server for "localhost" for up to 2 s. Any reply counts, even an error.
+[ -n "$3" ] && have perl && for s in $(cat /etc/resolv.conf /run/systemd/resolve/resolv.conf 2>/dev/null | awk '$1 == "nameserver" && $2 ~ /^[0-9.]+$/ && !seen[$2]++ {print $2}'); do
+  { perl -MSocket -e 'socket(S, PF_INET, SOCK_DGRAM, 0) or exit 0; connect(S, sockaddr_in(53, inet_aton($ARGV[0]))) or exit 9; vec($in, fileno S, 1) = 1;
+      for (1 .. 4) { send(S, pack("n6 C/a x n2", $_, 256, 1, 0, 0, 0, "localhost", 1, 1), 0); exit 0 if select($out = $in, undef, undef, 0.5) > 0 && defined recv(S, $reply, 512, 0) } exit 9' "$s" 2>/dev/null
+    [ $? = 9 ] && echo "$s" > "$work/dns.$s"; } &
+done
 disk=$4
 while [ ! -d "$disk" ]; do disk=$(dirname "$disk"); done
 { t=$(mktemp "$disk/.hearth-XXXXXX") && { dd if=/dev/zero of="$t" bs=2300 count=100 oflag=dsync 2>&1 | tail -n 1 > "$work/fsync"; rm -f "$t"; }; } &
@@ -75,7 +82,13 @@ say res.cpus "$(getconf _NPROCESSORS_ONLN 2>/dev/null)"
 say res.memory-kib "$(awk '/^MemTotal:/ {print $2}' /proc/meminfo)"
 
 own
-ip -o -4 route show 2>/dev/null | awk '{v = ""; g = "-"; for (i = 2; i < NF; i++) {if ($i == "dev") v = $(i + 1); if ($i == "via") g = $(i + 1)} print "net.route=" $1, g, v}'
+# The main table as net.route=DESTINATION GATEWAY DEVICE, and other tables as net.table=TABLE DESTINATION DEVICE.
+# A route without a device, such as blackhole or throw, has its type in place of the device.
+ip -o -4 route show table all 2>/dev/null | awk '$1 ~ /^(local|broadcast|multicast|anycast)$/ {next}
+  {d = $1; v = ""; g = "-"; t = "main"; if ($1 ~ /^(blackhole|unreachable|prohibit|throw)$/) {d = $2; v = $1}
+   for (i = 2; i < NF; i++) {if ($i == "dev" && v == "") v = $(i + 1); if ($i == "via") g = $(i + 1); if ($i == "table") t = $(i + 1)}
+   if (t == "main") print "net.route=" d, g, v; else print "net.table=" t, d, v}'
+ip -4 rule show 2>/dev/null | awk '{$1 = $1; print "net.rule=" $0}'
 
 awk '$1 == "nameserver" {print "net.nameserver=" $2} $1 == "search" {for (i = 2; i <= NF; i++) print "net.search=" $i}' /etc/resolv.conf 2>/dev/null
 
@@ -91,7 +104,10 @@ systemctl show -p Id,LoadState,ActiveState k3s k3s-agent 2>/dev/null | awk -F= '
 f=/var/lib/rancher/k3s/server/db/etcd/config
 [ -f "$f" ] && say old.address "$(awk '$1 == "advertise-client-urls:" {gsub(/https:\/\/|:2379.*/, "", $2); print $2; exit}' "$f")"
 [ -d /var/lib/rancher/k3s/server/db/etcd/member/wal ] && say old.data etcd
-[ -d /var/lib/rancher/k3s/agent ] && say old.data agent
+# The agent directory alone proves nothing: air-gap images and the k3s-selinux package create it too.
+for f in server-ca.crt client-ca.crt kubelet.kubeconfig; do
+  [ -e "/var/lib/rancher/k3s/agent/$f" ] && { say old.data agent; break; }
+done
 # The cluster's CA certificate. k3s tokens contain the checksum of this file.
 for f in /var/lib/rancher/k3s/server/tls/server-ca.crt /var/lib/rancher/k3s/agent/server-ca.crt; do
   [ -s "$f" ] && { say old.authority "$(sha256sum "$f" | cut -d ' ' -f 1)"; break; }
@@ -119,6 +135,8 @@ if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
   say os.cgroup v2; say os.controllers "$(cat /sys/fs/cgroup/cgroup.controllers)"
 else
   say os.cgroup v1; say os.controllers "$(awk '$4 == 1 {printf "%s ", $1}' /proc/cgroups 2>/dev/null)"
+  grep -qsE '^[^#]*(failCgroupV1"?: *|fail-cgroupv1=)false' /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/*.conf /etc/rancher/k3s/config.yaml.d/*.yaml \
+    && say os.cgroup-v1 allowed
 fi
 for m in overlay br_netfilter nf_conntrack vxlan; do
   if [ -d "/sys/module/$m" ] || grep -qw "$m" /proc/modules 2>/dev/null || grep -qs "/$m.ko" "/lib/modules/$(uname -r)/modules.builtin"; then s=loaded
@@ -144,8 +162,8 @@ fi
 [ "$(cat /sys/module/apparmor/parameters/enabled 2>/dev/null)" = Y ] && { have apparmor_parser && say os.apparmor parser || say os.apparmor missing; }
 have iptables && say os.iptables "$(iptables --version 2>/dev/null)"
 have getenforce && say os.selinux "$(getenforce 2>/dev/null)"
+have rpm && rpm -q k3s-selinux >/dev/null 2>&1 && say os.selinux-policy k3s-selinux
 say os.swap "$(awk 'NR > 1 {n++} END {print n + 0}' /proc/swaps 2>/dev/null)"
-[ "$(systemctl is-enabled nm-cloud-setup.service 2>/dev/null)" = enabled ] && say os.nmcloud yes
 if systemctl is-active -q NetworkManager 2>/dev/null; then
   n=managed; cat /etc/NetworkManager/NetworkManager.conf /etc/NetworkManager/conf.d/*.conf /run/NetworkManager/conf.d/*.conf /usr/lib/NetworkManager/conf.d/*.conf 2>/dev/null \
     | grep -q '^[[:space:]]*unmanaged-devices[[:space:]]*=.*\(cni\|flannel\)' && n=unmanaged
@@ -215,6 +233,7 @@ for a in $2; do
 done
 lan
 for f in "$work"/out.*; do [ -e "$f" ] && say net.out "$(cat "$f")"; done
+for f in "$work"/dns.*; do [ -e "$f" ] && say net.dns-timeout "$(cat "$f")"; done
 for f in "$work"/wild.*; do [ -e "$f" ] && say net.wildcard "$(cat "$f")"; done
 [ -s "$work/fsync" ] && say res.fsync "$(awk '{for (i = 2; i <= NF; i++) if ($i ~ /^s,?$/) {print $(i - 1); exit}}' "$work/fsync")"
 echo end=ok

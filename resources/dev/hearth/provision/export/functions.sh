@@ -143,7 +143,7 @@ check_owner() { # NODE CLUSTER: fails if the node has a k3s installation from an
   local config first
   config=$(contents "$1" "$k3s_config")
   first=${config%%$'\n'*}
-  if [ -z "$config" ] && on "$1" test ! -e "$k3s_data"; then return; fi
+  if [ -z "$config" ] && on "$1" test ! -e "$k3s_data/server/db" && on "$1" test ! -e "$k3s_data/agent/server-ca.crt"; then return; fi
   [ "$first" = "# hearth-cluster: $2" ] || stop "$1 has a k3s installation that does not belong to the cluster $2"
 }
 

@@ -114,7 +114,8 @@ public interface Adapters extends AutoCloseable {
     }
 
     default Preflight preflight() {
-        return new SshPreflight(hosts(), network(), clock());
+        return new SshPreflight(
+                hosts(), network(), clock(), spec -> artifacts(spec.name()).loadReleases(spec.sources()));
     }
 
     default FailureDiagnostics diagnosis() {

@@ -53,9 +53,15 @@ record CommandPreconditions(Terminal terminal) {
     boolean printPreflight(Preflight.Report report, ClusterSpec spec) {
         List<Preflight.Finding> unresolved = report.unresolved(spec.decisions());
         for (Preflight.Finding finding : unresolved) {
+            if (finding.followsFromAny(unresolved)) {
+                continue;
+            }
             if (finding.problem() != null) {
                 terminal.printProblem(finding.problem());
             }
+            finding.consequencesIn(unresolved).stream()
+                    .flatMap(consequence -> Optional.ofNullable(consequence.problem()).stream())
+                    .forEach(terminal::printConsequence);
             if (finding.status() == Preflight.Status.SHOULD_FIX) {
                 finding.acceptanceIds().forEach(id -> terminal.printMessage("cli.accept", Map.of("id", id)));
             }

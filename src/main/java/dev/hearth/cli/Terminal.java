@@ -153,6 +153,15 @@ public final class Terminal {
         err.flush();
     }
 
+    /** Prints a problem that follows from the previous one, in one line. Its JSON event is complete. */
+    void printConsequence(Problem problem) {
+        if (json) {
+            printLine(jsonFormat.problem(Instant.now(), problem));
+        }
+        printPart("cli.consequence", ProblemText.of(problem, texts).title());
+        err.flush();
+    }
+
     private void printPart(String labelKey, String text) {
         if (!text.isEmpty()) {
             printSanitized(err, "    " + texts.get(labelKey) + " " + text);

@@ -138,8 +138,11 @@ public final class NodeClient {
 
     /** Returns the MAC address that responds for an IP on the node's LAN. */
     public Optional<String> resolveMac(Ipv4 address) throws ProblemException, InterruptedException {
-        return Optional.of(runChecked(NodeCommands.resolveMac(address)).stdout().strip())
-                .filter(mac -> !mac.isEmpty());
+        String mac = runChecked(NodeCommands.resolveMac(address)).stdout().strip();
+        if (!mac.isEmpty() && !NodeFacts.isMac(mac)) {
+            throw ScriptOutput.unreadable(node, mac);
+        }
+        return Optional.of(mac).filter(found -> !found.isEmpty());
     }
 
     /** Tries to acquire the {@link RunLock} on this node. Returns the current holder if the lock is already held. */

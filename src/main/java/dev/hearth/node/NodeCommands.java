@@ -31,7 +31,7 @@ public final class NodeCommands {
             set -eu
             umask 077
             d=$(dirname -- "$1")
-            [ -d "$d" ] || { mkdir -p -- "$d"; chmod 755 -- "$d"; }
+            [ -d "$d" ] || (umask 022; mkdir -p -- "$d")
             t=$(mktemp "$d/.hearth-XXXXXX")
             trap 'rm -f "$t"' EXIT
             cat > "$t"

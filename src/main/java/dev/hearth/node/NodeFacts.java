@@ -3,12 +3,14 @@ package dev.hearth.node;
 
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Arch;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -22,6 +24,8 @@ import java.util.TreeSet;
  * @param addresses the IPv4 addresses with their interfaces, excluding loopback
  */
 public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List<InterfaceAddress> addresses) {
+    private static final Cidr LINK_LOCAL = Cidr.of("169.254.0.0/16");
+
     public NodeFacts {
         addresses = List.copyOf(addresses);
     }
@@ -29,14 +33,39 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
     public static NodeFacts parse(String node, String output) throws ProblemException {
         ScriptOutput raw = ScriptOutput.parse(node, output);
         List<InterfaceAddress> addresses = raw.fields("net.address").stream()
-                .filter(fields -> fields.length == 3 && fields[1].matches("[0-9.]+/[0-9]+") && !fields[0].equals("lo"))
-                .map(fields -> new InterfaceAddress(
-                        fields[0],
-                        Ipv4.of(fields[1].substring(0, fields[1].indexOf('/'))),
-                        Integer.parseInt(fields[1].substring(fields[1].indexOf('/') + 1)),
-                        fields[2].equals("dynamic")))
+                .flatMap(fields -> parseAddress(fields).stream())
                 .toList();
         return new NodeFacts(node, raw, raw.first("os.machine").flatMap(Arch::fromUname), addresses);
+    }
+
+    private static Optional<InterfaceAddress> parseAddress(String[] fields) {
+        if (fields.length != 3 || fields[0].equals("lo") || !fields[1].matches("[0-9.]+/(3[0-2]|[12]?[0-9])")) {
+            return Optional.empty();
+        }
+        String[] parts = fields[1].split("/", -1);
+        return Ipv4.parse(parts[0])
+                .map(address -> new InterfaceAddress(
+                        fields[0], address, Integer.parseInt(parts[1]), fields[2].equals("dynamic")));
+    }
+
+    static boolean isMac(String text) {
+        return text.matches("[0-9a-f]{2}(:[0-9a-f]{2}){5}");
+    }
+
+    /**
+     * Returns the source IP of the node's VXLAN packets if it differs from the node IP. flannel ignores {@code node-ip}
+     * and uses the first address of the interface, preferring a static one (docs/facts.md, k3s: flannel address).
+     */
+    public Optional<Ipv4> otherFlannelAddress(Ipv4 nodeAddress, Ipv4 vip) {
+        String name = interfaceOf(nodeAddress).orElse("");
+        return addresses.stream()
+                .filter(candidate -> candidate.networkInterface().equals(name))
+                .sorted(Comparator.comparing(InterfaceAddress::dynamic))
+                .map(InterfaceAddress::address)
+                .filter(address ->
+                        address.equals(nodeAddress) || !(address.equals(vip) || LINK_LOCAL.contains(address)))
+                .findFirst()
+                .filter(address -> !address.equals(nodeAddress));
     }
 
     /** Returns the interface that has the IP. */
@@ -60,7 +89,7 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
     /** Returns the MAC address of an IP according to the node's neighbor table. */
     public Optional<String> neighborMac(Ipv4 address) {
         return raw.fields("net.neighbour").stream()
-                .filter(fields -> fields.length == 2 && fields[0].equals(address.toString()))
+                .filter(fields -> fields.length == 2 && isMac(fields[1]) && fields[0].equals(address.toString()))
                 .map(fields -> fields[1])
                 .findFirst();
     }
@@ -72,8 +101,7 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
      */
     public List<DiscoveredDevice> neighbors(Instant collectedAt) {
         return raw.fields("net.seen").stream()
-                .filter(fields ->
-                        fields.length == 3 && fields[1].matches("[0-9a-f:]{17}") && fields[2].matches("[0-9]{1,7}"))
+                .filter(fields -> fields.length == 3 && isMac(fields[1]) && fields[2].matches("[0-9]{1,7}"))
                 .flatMap(fields -> Ipv4.parse(fields[0]).stream()
                         .map(address -> new DiscoveredDevice(
                                 address,
@@ -96,8 +124,7 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
     public Optional<String> macOf(Ipv4 address) {
         return interfaceOf(address)
                 .flatMap(name -> raw.fields("net.link").stream()
-                        .filter(fields ->
-                                fields.length > 1 && fields[0].equals(name) && fields[1].matches("[0-9a-f:]{17}"))
+                        .filter(fields -> fields.length > 1 && fields[0].equals(name) && isMac(fields[1]))
                         .map(fields -> fields[1])
                         .findFirst());
     }
@@ -145,7 +172,7 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
     /** Returns the MAC addresses of the node's interfaces. */
     public List<String> macs() {
         return raw.fields("net.link").stream()
-                .filter(fields -> fields.length > 1)
+                .filter(fields -> fields.length > 1 && isMac(fields[1]))
                 .map(fields -> fields[1])
                 .toList();
     }

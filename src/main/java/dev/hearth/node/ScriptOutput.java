@@ -48,7 +48,7 @@ public final class ScriptOutput {
         return new ScriptOutput(values);
     }
 
-    private static ProblemException unreadable(String node, String line) {
+    static ProblemException unreadable(String node, String line) {
         return Problem.blocking(
                         ProblemCode.SURVEY_UNREADABLE,
                         Map.of("node", node, "found", line.length() > 200 ? line.substring(0, 200) : line))

@@ -88,6 +88,7 @@ public interface Preflight {
             @Nullable Problem problem,
             List<RemediationOffer> offers,
             List<Ipv4> occupiedAddresses) {
+        private static final String CAUSED_BY = "caused-by";
         private static final Set<String> CONNECTIVITY_CHECKS = Set.of("net.mesh", "net.mesh.ports", "net.mtu.path");
 
         public Finding {
@@ -97,6 +98,37 @@ public interface Preflight {
 
         public Finding(String check, String node, Status status, String found, @Nullable Problem problem) {
             this(check, node, status, found, problem, List.of(), List.of());
+        }
+
+        /** Returns a copy that names its root cause. The link is a problem argument, so it appears in JSON output. */
+        public Finding withCause(Finding cause) {
+            return problem == null
+                    ? this
+                    : new Finding(
+                            check,
+                            node,
+                            status,
+                            found,
+                            problem.withArg(CAUSED_BY, cause.id()),
+                            offers,
+                            occupiedAddresses);
+        }
+
+        /** Returns the id of the finding from which this one follows. */
+        public Optional<String> causeId() {
+            return Optional.ofNullable(problem).map(each -> each.args().get(CAUSED_BY));
+        }
+
+        /** Returns those of the given findings that follow from this one. */
+        public List<Finding> consequencesIn(List<Finding> findings) {
+            return findings.stream()
+                    .filter(other -> other.causeId().filter(id()::equals).isPresent())
+                    .toList();
+        }
+
+        /** Returns whether this finding follows from one of the given findings, and is shown under that one. */
+        public boolean followsFromAny(List<Finding> findings) {
+            return findings.stream().map(Finding::id).anyMatch(causeId().orElse("")::equals);
         }
 
         public Finding withOffers(List<RemediationOffer> replacement) {
@@ -137,7 +169,10 @@ public interface Preflight {
         }
 
         public boolean isAccepted(PreflightDecisions decisions) {
-            return decisions.accepted().containsAll(acceptanceIds());
+            // Accepting a cause accepts its consequences.
+            return decisions.accepted().containsAll(acceptanceIds())
+                    || (occupiedAddresses.isEmpty()
+                            && causeId().filter(decisions.accepted()::contains).isPresent());
         }
     }
 

@@ -18,10 +18,11 @@ final class FailureToCheckMapping {
      * depend on that traffic.
      */
     private static final List<String> POD_NETWORK =
-            List.of("net.mesh.ports", "net.fw", "net.mtu.path", "net.mesh", "net.mtu", "os.iptables");
+            List.of("net.cidr", "net.mesh.ports", "net.fw", "net.mtu.path", "net.mesh", "net.mtu", "os.iptables");
 
     private static final List<String> STARTUP = List.of(
             "os.cgroup",
+            "os.cgroupv1",
             "time.skew",
             "res.disk",
             "os.modules",
@@ -35,6 +36,7 @@ final class FailureToCheckMapping {
             "ssh",
             "time.skew",
             "os.cgroup",
+            "os.cgroupv1",
             "net.mesh.ports",
             "net.fw",
             "net.mesh",
@@ -50,6 +52,7 @@ final class FailureToCheckMapping {
      */
     private static final Set<String> NODE_LOCAL = Set.of(
             "os.cgroup",
+            "os.cgroupv1",
             "os.modules",
             "os.kconfig",
             "os.virt",

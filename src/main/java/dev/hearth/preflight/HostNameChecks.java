@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 
 /** Checks a node's host name and DHCP lease. The cluster itself uses the node name from the plan. */
 final class HostNameChecks {
-    /** One or more RFC 1123 labels, in lower case as Kubernetes requires. */
-    private static final Pattern VALID_HOST_NAME =
-            Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*");
+    /** One or more RFC 1123 labels in any case. Linux also allows a single label of 64 characters. */
+    private static final Pattern VALID_HOST_NAME = Pattern.compile(
+            "[a-z0-9]([-a-z0-9]{0,62}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*\\.?", Pattern.CASE_INSENSITIVE);
     /**
      * Default host names of OS images. They were not chosen by the user, and other machines are likely to have them
      * too.
@@ -39,13 +39,14 @@ final class HostNameChecks {
 
     private static CheckResult checkHostName(SurveyedNode node) {
         String name = node.survey().first("id.hostname").orElse("");
-        boolean valid = VALID_HOST_NAME.matcher(name).matches() && !DEFAULT_HOST_NAMES.contains(name);
-        return valid
-                ? CheckResult.ok(name)
-                : CheckResult.shouldFix(
-                        ProblemCode.PREFLIGHT_HOSTNAME_SHAPE,
-                        name.isEmpty() ? "-" : name,
-                        node.node().name());
+        CheckResult finding = CheckResult.shouldFix(
+                ProblemCode.PREFLIGHT_HOSTNAME_SHAPE,
+                name.isEmpty() ? "-" : name,
+                node.node().name());
+        if (!VALID_HOST_NAME.matcher(name).matches()) {
+            return finding;
+        }
+        return DEFAULT_HOST_NAMES.contains(name) ? finding.asInformational() : CheckResult.ok(name);
     }
 
     /**

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
-import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressRanges;
-import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.NodeFacts;
@@ -43,7 +41,7 @@ final class NetworkChecks {
             new NodeCheck("net.static", NetworkChecks::checkStaticIp),
             new NodeCheck("net.route", NetworkChecks::checkDefaultRoute),
             new NodeCheck("net.wifi", NetworkChecks::checkWireless),
-            new NodeCheck("net.cidr", NetworkChecks::checkClusterCidrs),
+            new NodeCheck("net.cidr", ClusterRouteCheck::check),
             new NodeCheck("net.resolv", NetworkChecks::checkDnsServers),
             new NodeCheck("net.ports", NetworkChecks::checkPortsFree),
             new NodeCheck("net.fw", NetworkChecks::checkFirewall),
@@ -98,7 +96,7 @@ final class NetworkChecks {
             return CheckResult.blocking(ProblemCode.PREFLIGHT_NO_ROUTE, "-", "default");
         }
         return defaults.size() > 1
-                ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_MANY_ROUTES, String.join(", ", defaults), "1")
+                ? CheckResult.info(ProblemCode.PREFLIGHT_MANY_ROUTES, String.join(", ", defaults))
                 : CheckResult.ok(defaults.getFirst());
     }
 
@@ -110,30 +108,27 @@ final class NetworkChecks {
     }
 
     /**
-     * The pod and Service CIDRs cannot be changed later, so no other route may overlap them (k3s documentation,
-     * cluster-cidr). The two /1 routes of a full-tunnel VPN are ignored, because the routes of k3s are more specific
-     * and take precedence.
+     * Returns the DNS servers that did not respond, if name resolution is affected. A server that ignores port 53 is
+     * harmless while lookups work, for example with DNS over TLS.
      */
-    private static CheckResult checkClusterCidrs(SurveyedNode node) {
-        String conflicts = node.survey().fields("net.route").stream()
-                .filter(fields -> fields.length == 3 && !fields[0].endsWith("/1") && !node.isClusterMember())
-                .filter(fields -> Cidr.parseLenient(fields[0].contains("/") ? fields[0] : fields[0] + "/32")
-                        .filter(route -> route.overlaps(AddressPlan.PODS) || route.overlaps(AddressPlan.SERVICES))
-                        .isPresent())
-                .map(fields -> fields[0] + " (" + fields[2] + ")")
-                .collect(Collectors.joining(", "));
-        return conflicts.isEmpty()
-                ? CheckResult.ok("-")
-                : CheckResult.blocking(
-                        ProblemCode.PREFLIGHT_CLUSTER_NETWORK,
-                        conflicts,
-                        AddressPlan.PODS + ", " + AddressPlan.SERVICES);
+    static List<String> unresponsiveDnsServers(SurveyedNode node) {
+        List<String[]> requests = node.survey().fields("net.out").stream()
+                .filter(fields -> fields.length == 3)
+                .toList();
+        return requests.stream().allMatch(fields -> fields[1].equals("0"))
+                ? List.of()
+                : node.survey().all("net.dns-timeout");
     }
 
     private static CheckResult checkDnsServers(SurveyedNode node) {
         List<String> servers = node.survey().all("net.nameserver");
         if (servers.isEmpty()) {
             return CheckResult.blocking(ProblemCode.PREFLIGHT_NO_DNS, "-", "nameserver");
+        }
+        List<String> unresponsive = unresponsiveDnsServers(node);
+        if (!unresponsive.isEmpty()) {
+            return CheckResult.shouldFix(
+                    ProblemCode.PREFLIGHT_DNS_UNREACHABLE, String.join(", ", unresponsive), "53/udp");
         }
         List<String> resolved = node.survey().all("net.resolved");
         if (!isUsableByPods(servers) && !isUsableByPods(resolved)) {
@@ -192,7 +187,8 @@ final class NetworkChecks {
                                     .distinct()
                                     .collect(Collectors.joining(", ")),
                             "accept")
-                    .withDetail(ManualFirewallRules.commands(node.spec(), node.node(), manualRules));
+                    .withDetail(ManualFirewallRules.commands(
+                            node.spec(), node.node(), manualRules, node.flannelAddresses()));
         }
         String active = String.join(", ", node.survey().all("net.firewall"));
         return active.isEmpty()

@@ -104,6 +104,13 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
                 .filter(fields -> !fields[3].equals("ok"))
                 .map(fields -> nodeName(fields[0]) + " " + fields[2] + "/" + fields[1] + " (" + fields[3] + ")")
                 .collect(Collectors.joining(", "));
+        // sudo looks up the hostname, so a dead DNS server delays a node past the time in which the others listen.
+        if (!blocked.isEmpty()
+                && nodes.stream()
+                        .anyMatch(node ->
+                                !NetworkChecks.unresponsiveDnsServers(node).isEmpty())) {
+            return CheckResult.notChecked();
+        }
         return blocked.isEmpty()
                 ? CheckResult.ok(probes.size() + "/" + probes.size())
                 : CheckResult.blocking(

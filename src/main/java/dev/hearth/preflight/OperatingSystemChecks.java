@@ -48,7 +48,6 @@ final class OperatingSystemChecks {
             new NodeCheck("os.apparmor", OperatingSystemChecks::checkAppArmor),
             new NodeCheck("os.sysctl", OperatingSystemChecks::checkSysctls),
             new NodeCheck("os.swap", OperatingSystemChecks::checkSwap),
-            new NodeCheck("os.nmcloud", OperatingSystemChecks::checkNmCloudSetup),
             new NodeCheck("os.nm", OperatingSystemChecks::checkNetworkManager),
             NodeCheck.forNewNodes("os.dpkg", OperatingSystemChecks::checkPackageManagerLock),
             NodeCheck.forNewNodes("os.reboot", OperatingSystemChecks::checkPendingReboot),
@@ -223,6 +222,7 @@ final class OperatingSystemChecks {
     private static CheckResult checkSelinux(SurveyedNode node) {
         String mode = node.survey().first("os.selinux").orElse("-");
         return mode.equals("Enforcing")
+                        && node.survey().first("os.selinux-policy").isEmpty()
                 ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_SELINUX, mode, "k3s-selinux")
                 : CheckResult.ok(mode);
     }
@@ -231,12 +231,6 @@ final class OperatingSystemChecks {
         return node.survey().number("os.swap").orElse(0.0) > 0
                 ? CheckResult.info(ProblemCode.PREFLIGHT_SWAP, "on")
                 : CheckResult.ok("off");
-    }
-
-    private static CheckResult checkNmCloudSetup(SurveyedNode node) {
-        return node.survey().first("os.nmcloud").isPresent()
-                ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_NM_CLOUD, "nm-cloud-setup", "disabled")
-                : CheckResult.ok("-");
     }
 
     /**

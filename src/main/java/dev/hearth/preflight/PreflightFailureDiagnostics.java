@@ -64,6 +64,7 @@ public final class PreflightFailureDiagnostics implements FailureDiagnostics {
                         .thenComparing(finding -> !finding.node().equals(failure.node())))
                 .toList();
         return ranked.stream()
+                .filter(finding -> !finding.followsFromAny(ranked))
                 .filter(finding -> ranked.stream()
                         .filter(other -> other.check().equals(finding.check()))
                         .findFirst()

@@ -76,7 +76,8 @@ final class RemediationOffers {
                     .map(remediation -> new Assessment(
                             remediation,
                             node.node().name(),
-                            Remediator.of(remediation).evaluate(node.spec(), node.node(), survey)))
+                            Remediator.of(remediation, node.flannelAddresses())
+                                    .evaluate(node.spec(), node.node(), survey)))
                     .toList();
         } catch (ProblemException e) {
             return List.of();

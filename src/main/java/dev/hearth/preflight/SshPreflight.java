@@ -8,6 +8,7 @@ import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.node.ScriptOutput;
@@ -45,8 +46,15 @@ public final class SshPreflight implements Preflight {
     private final RemoteHosts hosts;
     private final LocalNetwork network;
     private final InstantSource clock;
+    private final ReleaseSource releases;
 
-    public SshPreflight(RemoteHosts hosts, LocalNetwork network, InstantSource clock) {
+    /** Loads the versions that a plan installs. */
+    public interface ReleaseSource {
+        Releases load(ClusterSpec spec) throws ProblemException, InterruptedException;
+    }
+
+    public SshPreflight(RemoteHosts hosts, LocalNetwork network, InstantSource clock, ReleaseSource releases) {
+        this.releases = releases;
         this.hosts = hosts;
         this.network = network;
         this.clock = clock;
@@ -55,7 +63,7 @@ public final class SshPreflight implements Preflight {
     @Override
     public Report inspect(ClusterSpec spec) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        List<SurveyedNode> surveyedNodes = new ArrayList<>();
+        List<SurveyedNode> reachable = new ArrayList<>();
         List<Unreachable> unreachableNodes = new ArrayList<>();
         for (SurveyResult result : Parallel.mapAllAtOnce(spec.nodes(), node -> survey(spec, node))) {
             switch (result) {
@@ -63,10 +71,11 @@ public final class SshPreflight implements Preflight {
                 case Reachable(SurveyedNode surveyed)
                 when surveyed.survey().all("shell.tmp").contains("no") ->
                     findings.add(surveyed.evaluate(OperatingSystemChecks.READ_ONLY));
-                case Reachable(SurveyedNode surveyed) -> surveyedNodes.add(surveyed);
+                case Reachable(SurveyedNode surveyed) -> reachable.add(surveyed);
                 case Unreachable unreachable -> unreachableNodes.add(unreachable);
             }
         }
+        List<SurveyedNode> surveyedNodes = SurveyedNode.withFlannelAddresses(reachable);
         boolean clusterExists = surveyedNodes.stream()
                 .anyMatch(surveyed -> isServerOfCluster(spec, surveyed.facts().k3s()));
         for (Unreachable unreachable : unreachableNodes) {
@@ -84,6 +93,9 @@ public final class SshPreflight implements Preflight {
             findings.add(CheckResult.ok(surveyed.node().access().destination())
                     .toFinding("ssh", surveyed.node().name()));
             CHECKS.forEach(check -> findings.add(surveyed.evaluate(check)));
+        }
+        if (surveyedNodes.stream().anyMatch(CgroupVersionCheck::usesV1)) {
+            findings.addAll(CgroupVersionCheck.run(surveyedNodes, k3sVersionForNewNodes(spec, surveyedNodes)));
         }
         findings.addAll(new CrossNodeChecks(surveyedNodes).run());
         new WorkstationReachabilityCheck(network).check(surveyedNodes).ifPresent(findings::add);
@@ -111,7 +123,7 @@ public final class SshPreflight implements Preflight {
         findings.replaceAll(offers::attachTo);
         return new Report(
                 clock.instant(),
-                findings,
+                RootCauses.link(findings),
                 observedOccupancy(spec, surveyedNodes),
                 NodeLinkSummaries.collect(connectivity));
     }
@@ -122,6 +134,23 @@ public final class SshPreflight implements Preflight {
      */
     private static boolean isServerOfCluster(ClusterSpec spec, NodeFacts.ExistingK3s k3s) {
         return k3s.hasServerData() && k3s.cluster().filter(spec.name()::equals).isPresent();
+    }
+
+    /** Returns the version that the cluster runs, or else the planned one. */
+    private Optional<String> k3sVersionForNewNodes(ClusterSpec spec, List<SurveyedNode> nodes)
+            throws InterruptedException {
+        Optional<String> running = nodes.stream()
+                .filter(SurveyedNode::isClusterMember)
+                .flatMap(node -> node.facts().k3s().version().stream())
+                .findFirst();
+        try {
+            return running.isPresent()
+                    ? running
+                    : Optional.of(releases.load(spec).k3s().version());
+        } catch (ProblemException e) {
+            // The build reports why the releases cannot be loaded.
+            return Optional.empty();
+        }
     }
 
     private SurveyResult survey(ClusterSpec spec, NodeSpec node) throws InterruptedException {

@@ -4,12 +4,36 @@ package dev.hearth.preflight;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.node.ScriptOutput;
 import dev.hearth.port.Preflight.Finding;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
-/** A node and the facts that the preflight survey script collected on it. */
-record SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, NodeClockOffset clock) {
+/**
+ * A node and the facts that the preflight survey script collected on it.
+ *
+ * @param flannelAddresses {@link NodeFacts#otherFlannelAddress} of all surveyed nodes that have one, by node name
+ */
+record SurveyedNode(
+        ClusterSpec spec, NodeSpec node, NodeFacts facts, NodeClockOffset clock, Map<String, Ipv4> flannelAddresses) {
+    SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, NodeClockOffset clock) {
+        this(spec, node, facts, clock, Map.of());
+    }
+
+    /** Returns the nodes, each with the flannel addresses of all of them. */
+    static List<SurveyedNode> withFlannelAddresses(List<SurveyedNode> nodes) {
+        Map<String, Ipv4> addresses = new TreeMap<>();
+        nodes.forEach(each -> each.facts
+                .otherFlannelAddress(each.node.address(), each.spec.addresses().vip())
+                .ifPresent(address -> addresses.put(each.node.name(), address)));
+        return nodes.stream()
+                .map(each -> new SurveyedNode(each.spec, each.node, each.facts, each.clock, addresses))
+                .toList();
+    }
+
     ScriptOutput survey() {
         return facts.raw();
     }

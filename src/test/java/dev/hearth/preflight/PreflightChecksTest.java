@@ -22,6 +22,7 @@ import dev.hearth.port.LocalNetwork.TcpProbeResult;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
+import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import dev.hearth.simulator.fixture.ForwardingLocalNetwork;
 import dev.hearth.simulator.fixture.StepFixture;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests each check against the facts of a healthy node with one value changed. */
 class PreflightChecksTest {
@@ -105,11 +107,10 @@ class PreflightChecksTest {
                 "os.iptables|v1.8.9|v1.8.4|SHOULD_FIX|PREFLIGHT_IPTABLES",
                 "os.selinux|os.swap=0|os.selinux=Enforcing|SHOULD_FIX|PREFLIGHT_SELINUX",
                 "os.swap|os.swap=0|os.swap=1|INFO|PREFLIGHT_SWAP",
-                "os.nmcloud|os.swap=0|os.nmcloud=yes|SHOULD_FIX|PREFLIGHT_NM_CLOUD",
                 "os.nm|os.swap=0|os.nm=managed|SHOULD_FIX|PREFLIGHT_NM_MANAGES",
                 "os.dpkg|os.swap=0|os.dpkg=unattended-upgr|SHOULD_FIX|PREFLIGHT_PACKAGES_BUSY",
                 "os.iptables|os.swap=0|os.iptables-mix=4 legacy, 9 nft|SHOULD_FIX|PREFLIGHT_IPTABLES_MIX",
-                "id.name|id.hostname=node1|id.hostname=raspberrypi|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "id.name|id.hostname=node1|id.hostname=raspberrypi|INFO|PREFLIGHT_HOSTNAME_SHAPE",
                 "id.name|id.hostname=node1|id.hostname=Node_1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
                 "id.name|id.hostname=node1|id.hostname=-node1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
                 "ip.dhcp|/24 static|/24 dynamic|INFO|PREFLIGHT_LEASE_OUTSIDE",
@@ -126,9 +127,13 @@ class PreflightChecksTest {
                 "net.ip|192.168.5.11/24|192.168.5.99/24|BLOCKING|PREFLIGHT_ADDRESS",
                 "net.static|/24 static|/24 dynamic|SHOULD_FIX|PREFLIGHT_ADDRESS_DYNAMIC",
                 "net.route|net.route=default 192.168.5.1 eth0|net.route=10.9.0.0/16 - eth0|BLOCKING|PREFLIGHT_NO_ROUTE",
-                "net.route|net.nameserver|net.route=default 10.0.0.1 wlan0;net.nameserver|SHOULD_FIX|PREFLIGHT_MANY_ROUTES",
+                "net.route|net.nameserver|net.route=default 10.0.0.1 wlan0;net.nameserver|INFO|PREFLIGHT_MANY_ROUTES",
                 "net.wifi|os.swap=0|net.wireless=eth0|SHOULD_FIX|PREFLIGHT_WIFI",
-                "net.cidr|net.nameserver|net.route=10.42.0.0/24 - cni0;net.nameserver|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.cidr|net.nameserver|net.route=10.42.0.0/24 - docker0;net.nameserver|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.cidr|os.swap=0|net.table=52 10.42.0.0/24 tailscale0;net.rule=5210: from all fwmark 0x80000/0xff0000 lookup main;net.rule=5270: from all lookup 52|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.cidr|os.swap=0|net.table=52 default tailscale0;net.rule=5270: from all lookup 52|SHOULD_FIX|PREFLIGHT_CLUSTER_NETWORK",
+                "net.cidr|os.swap=0|net.rule=100: from all to 10.43.0.0/16 prohibit|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.resolv|v2/ 0 401|v2/ 28 000;net.dns-timeout=192.168.5.1|SHOULD_FIX|PREFLIGHT_DNS_UNREACHABLE",
                 "net.resolv|net.nameserver=192.168.5.1|net.search=lan|BLOCKING|PREFLIGHT_NO_DNS",
                 "net.ports|tcp 22 sshd|tcp 6443 haproxy|BLOCKING|PREFLIGHT_PORTS",
                 "net.fw|os.swap=0|net.firewall=ufw|SHOULD_FIX|PREFLIGHT_FIREWALL",
@@ -302,6 +307,84 @@ class PreflightChecksTest {
         assertTrue(blocked.stream().allMatch(finding -> finding.status() == Status.SHOULD_FIX), blocked::toString);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Node1",
+                "NAS.Home.Example.com",
+                "a234567890123456789012345678901234567890123456789012345678901234"
+            })
+    void acceptsAnyValidHostname(String name) throws ProblemException {
+        assertEquals(
+                Status.OK,
+                find(findings("id.hostname=node1", "id.hostname=" + name, Duration.ZERO), "id.name", "node1")
+                        .status());
+    }
+
+    @Test
+    void foldsPortsUnderForeignK3s() throws ProblemException {
+        List<Finding> linked = RootCauses.link(
+                findings("tcp 22 sshd", "tcp 6443 k3s\nold.config=foreign\nold.cni=cni0", Duration.ZERO));
+        assertEquals("node1/old.k3s", linked.getFirst().id());
+        assertEquals(
+                List.of("node1/net.ports", "node1/old.cni"),
+                linked.getFirst().consequencesIn(linked).stream()
+                        .map(Finding::id)
+                        .toList());
+    }
+
+    @Test
+    void acceptingDeadDnsServerAlsoAcceptsUnreachableRegistries() throws ProblemException {
+        Report report = new Report(
+                Instant.EPOCH,
+                RootCauses.link(findings("v2/ 0 401", "v2/ 6 000\nnet.dns-timeout=192.168.5.1", Duration.ZERO)));
+        assertEquals(
+                List.of("node1/net.resolv", "node1/net.out"),
+                report.unresolved(PreflightDecisions.NONE).stream()
+                        .map(Finding::id)
+                        .toList());
+        assertEquals(List.of(), report.unresolved(PreflightDecisions.NONE.withAccepted(Set.of("node1/net.resolv"))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "v1.35.0+k3s1,os.swap=0,SHOULD_FIX",
+        "v1.34.3+k3s1,os.swap=0,OK",
+        "v1.36.5+k3s1,os.cgroup-v1=allowed,OK",
+        "v1.36.5+k3s1,old.config=home,INFO"
+    })
+    void reportsCgroupV1WhereKubeletRefusesIt(String version, String line, Status status) throws ProblemException {
+        assertEquals(
+                List.of(status),
+                CgroupVersionCheck.run(surveyedNodes("os.cgroup=v1\n" + line), Optional.of(version)).stream()
+                        .map(Finding::status)
+                        .toList());
+    }
+
+    @Test
+    void allowsVxlanFromFirstAddressOfInterface() throws ProblemException {
+        List<SurveyedNode> nodes = new ArrayList<>(surveyedNodes("net.byhand=iptables"));
+        SurveyedNode first = nodes.getFirst();
+        NodeFacts facts = NodeFacts.parse(
+                "node1",
+                "survey=1\nnet.address=eth0 192.168.5.61/24 static\nnet.address=eth0 192.168.5.11/24 static\nend=ok\n");
+        nodes.set(0, new SurveyedNode(first.spec(), first.node(), facts, first.clock()));
+        SurveyedNode second = SurveyedNode.withFlannelAddresses(nodes).get(1);
+        Finding firewall =
+                find(SshPreflight.CHECKS.stream().map(second::evaluate).toList(), "net.fw", "node2");
+        String commands = Objects.requireNonNull(firewall.problem()).detail();
+        assertTrue(commands.contains("-s 192.168.5.61 -p udp --dport 8472"), commands);
+    }
+
+    @Test
+    void ignoresMalformedAddressesAndMacs() throws ProblemException {
+        NodeFacts facts = NodeFacts.parse(
+                "node1",
+                "survey=1\nnet.address=eth0 999.1.1.1/24 static\nnet.neighbour=192.168.5.200 goodbye\nend=ok\n");
+        assertEquals(List.of(), facts.addresses());
+        assertEquals(Optional.empty(), facts.neighborMac(Ipv4.of("192.168.5.200")));
+    }
+
     @Test
     void healthyNodesHaveNoFindings() throws ProblemException {
         assertEquals(
@@ -319,6 +402,13 @@ class PreflightChecksTest {
         "net.nameserver=192.168.5.1;net.resolved=fe80::1,net.resolv,OK",
         "os.sysctl=net.ipv4.conf.all.rp_filter 2,os.sysctl,OK",
         "res.media=sda usb 0,res.media,OK",
+        "net.route=10.42.0.0/24 - cni0;net.route=10.42.1.0/24 10.42.1.0 flannel.1,net.cidr,OK",
+        "net.table=7 10.42.0.0/24 eth0,net.cidr,OK",
+        "net.table=51820 default wg0;net.rule=32764: from all lookup main suppress_prefixlength 0;net.rule=32765: not from all fwmark 0xca6c lookup 51820,net.cidr,OK",
+        "net.table=52 10.0.0.0/8 tailscale0;net.table=52 10.42.0.0/15 throw;net.rule=5270: from all lookup 52,net.cidr,OK",
+        "net.table=100 default eth1;net.rule=100: from 10.9.0.2 lookup 100,net.cidr,OK",
+        "net.dns-timeout=192.168.5.1;net.nameserver=192.168.5.1,net.resolv,OK",
+        "os.selinux=Enforcing;os.selinux-policy=k3s-selinux,os.selinux,OK",
         "res.disk=104857600 125829120 zfs /var/lib;res.zfs=2.2.2-0ubuntu9,res.fs,OK",
     })
     void acceptsValidVariationsOfNodeFacts(String survey, String check, Status status) throws ProblemException {
@@ -365,7 +455,8 @@ class PreflightChecksTest {
         StepFixture fixture = StepFixture.withEmptyNodes();
         fixture.hosts.stub("survey", "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n");
 
-        Report report = new SshPreflight(fixture.hosts, fixture.homelab().network(), fixture::now)
+        Report report = new SshPreflight(
+                        fixture.hosts, fixture.homelab().network(), fixture::now, any -> SimulatorFixtures.RELEASES)
                 .inspect(ClusterSpecs.servers(3));
         assertEquals(
                 List.of("node1/os.rofs", "node2/os.rofs", "node3/os.rofs"),

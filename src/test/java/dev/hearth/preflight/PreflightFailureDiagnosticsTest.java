@@ -103,6 +103,7 @@ class PreflightFailureDiagnosticsTest {
                                 "id.hostname",
                                 "time.sync",
                                 "time.skew",
+                                "os.cgroupv1",
                                 "net.mesh",
                                 "net.mtu",
                                 "ip.vip.free",

@@ -83,13 +83,18 @@ class SimulatedBuildIT {
 
     @Test
     void preflightPassesUntilAnotherDeviceUsesVip() throws Exception {
-        Preflight.Report report = new SshPreflight(homelab.hosts(), homelab.network(), homelab.clock()::now)
+        Preflight.Report report = new SshPreflight(
+                        homelab.hosts(), homelab.network(), homelab.clock()::now, any -> SimulatorFixtures.RELEASES)
                 .inspect(spec(controlPlane()));
         assertEquals(List.of(), report.unresolved(PreflightDecisions.NONE));
         homelab.setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(
                 List.of("cluster/ip.vip.free"),
-                new SshPreflight(homelab.hosts(), homelab.network(), homelab.clock()::now)
+                new SshPreflight(
+                                homelab.hosts(),
+                                homelab.network(),
+                                homelab.clock()::now,
+                                any -> SimulatorFixtures.RELEASES)
                         .inspect(spec(controlPlane())).unresolved(PreflightDecisions.NONE).stream()
                                 .map(Preflight.Finding::id)
                                 .toList());
@@ -168,7 +173,11 @@ class SimulatedBuildIT {
                 .withDecisions(PreflightDecisions.NONE.toggleAccepted(List.of("lan/192.168.5.200"), true));
         assertEquals(
                 List.of(),
-                new SshPreflight(homelab.hosts(), homelab.network(), homelab.clock()::now)
+                new SshPreflight(
+                                homelab.hosts(),
+                                homelab.network(),
+                                homelab.clock()::now,
+                                any -> SimulatorFixtures.RELEASES)
                         .inspect(spec(withAcceptedConflict))
                         .unresolved(withAcceptedConflict.decisions()));
         assertEquals(RunEvent.Outcome.FAILED, apply(withAcceptedConflict));

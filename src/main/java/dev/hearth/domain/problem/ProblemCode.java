@@ -304,6 +304,9 @@ public enum ProblemCode {
     PREFLIGHT_MODULES,
     PREFLIGHT_MTU,
     PREFLIGHT_MTU_PATH,
+    PREFLIGHT_CGROUP_V1,
+    PREFLIGHT_DNS_UNREACHABLE,
+    /** No longer reported (k3s PR 12889). Kept because stored journals may contain it. */
     PREFLIGHT_NM_CLOUD,
     PREFLIGHT_NM_MANAGES,
     PREFLIGHT_NOT_LINUX,

@@ -4,8 +4,10 @@ package dev.hearth.node.remediation;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +23,9 @@ public final class ManualFirewallRules {
      * @param chains the chains with a drop policy, as listed in the node's facts: either {@code iptables}, or an
      *     nftables family, table, chain and hook such as {@code inet filter input input}
      */
-    public static List<String> commands(ClusterSpec spec, NodeSpec node, List<String> chains) {
-        List<RequiredFirewallRule> required = RequiredFirewallRule.requiredFor(spec, node);
+    public static List<String> commands(
+            ClusterSpec spec, NodeSpec node, List<String> chains, Map<String, Ipv4> flannelAddresses) {
+        List<RequiredFirewallRule> required = RequiredFirewallRule.requiredFor(spec, node, flannelAddresses);
         List<String> commands = new ArrayList<>();
         for (String chain : chains) {
             if (chain.equals("iptables")) {

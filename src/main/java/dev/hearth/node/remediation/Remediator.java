@@ -4,7 +4,9 @@ package dev.hearth.node.remediation;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.node.ScriptOutput;
+import java.util.Map;
 
 /** Evaluates one kind of {@link Remediation} for a node. */
 public interface Remediator {
@@ -15,12 +17,18 @@ public interface Remediator {
      */
     RemediationStatus evaluate(ClusterSpec spec, NodeSpec node, ScriptOutput output);
 
-    static Remediator of(Remediation remediation) {
+    /**
+     * Returns the remediator for a remediation.
+     *
+     * @param flannelAddresses {@link dev.hearth.node.NodeFacts#otherFlannelAddress} by node name
+     */
+    static Remediator of(Remediation remediation, Map<String, Ipv4> flannelAddresses) {
         return switch (remediation) {
             case OLD_VIP -> new StaleVipRemediator();
             case TIME_SYNC -> new TimeSyncRemediator();
             case CGROUP -> new MemoryCgroupRemediator();
-            case FIREWALL -> new FirewallRemediator();
+            case FIREWALL -> new FirewallRemediator(flannelAddresses);
+            case CGROUP_V1 -> new CgroupV1Remediator();
         };
     }
 }

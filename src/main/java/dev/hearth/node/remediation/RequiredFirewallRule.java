@@ -9,6 +9,7 @@ import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.network.Ipv4;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,8 +24,10 @@ record RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> 
     /**
      * Returns what a node must allow: the pod and Service networks, the API from the LAN, and the ports that each other
      * node needs.
+     *
+     * @param flannelAddresses the source IP of VXLAN packets by node name, where it differs from the node IP
      */
-    static List<RequiredFirewallRule> requiredFor(ClusterSpec spec, NodeSpec node) {
+    static List<RequiredFirewallRule> requiredFor(ClusterSpec spec, NodeSpec node, Map<String, Ipv4> flannelAddresses) {
         List<RequiredFirewallRule> openings = new ArrayList<>(List.of(
                 new RequiredFirewallRule(AddressPlan.PODS, Optional.empty(), Optional.empty()),
                 new RequiredFirewallRule(AddressPlan.SERVICES, Optional.empty(), Optional.empty())));
@@ -40,6 +43,8 @@ record RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> 
             }
             openings.add(new RequiredFirewallRule(from, "10250", "tcp"));
             openings.add(new RequiredFirewallRule(from, "8472", "udp"));
+            Optional.ofNullable(flannelAddresses.get(other.name()))
+                    .ifPresent(address -> openings.add(new RequiredFirewallRule(hostCidr(address), "8472", "udp")));
             // MetalLB's memberlist uses both TCP and UDP on this port.
             openings.add(new RequiredFirewallRule(from, Optional.of("7946"), Optional.empty()));
         }

@@ -43,8 +43,11 @@ final class VipInterfaceSelector {
      * server, because a change restarts kube-vip. A server that is offline keeps its setting.
      */
     VipInterfaces select(VipInterfaces running) {
-        if (required.keySet().stream()
-                .allMatch(server -> isCorrect(server, running.of(server).orElse(null)))) {
+        // After its last server was removed, the shared DaemonSet has to take over from a per-server one.
+        boolean sharedInUse = !running.overrides().keySet().containsAll(servers);
+        if (sharedInUse
+                && required.keySet().stream()
+                        .allMatch(server -> isCorrect(server, running.of(server).orElse(null)))) {
             return running;
         }
         List<String> offline =

@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -17,6 +18,7 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepLock;
 import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.remediation.RemediationStatus;
 import dev.hearth.node.remediation.Remediator;
@@ -27,6 +29,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Applies one remediation that the plan names to one node. It makes the smallest possible change, and only while the
@@ -50,17 +54,25 @@ final class RemediateNodeStep implements Step {
         Set<StepLock> locks = remediation == Remediation.CGROUP
                 ? Set.of(StepLock.node(node.name()), StepLock.RESTART)
                 : Set.of(StepLock.node(node.name()));
-        return new StepInfo(
-                StepIds.remediate(node, remediation),
-                "nodes",
-                node.name(),
-                List.of(Edge.hard(StepIds.facts(node), "facts")),
-                locks,
-                retryPolicy());
+        return new StepInfo(StepIds.remediate(node, remediation), "nodes", node.name(), edges(), locks, retryPolicy());
+    }
+
+    /** Returns the other nodes whose reported addresses the firewall rules depend on. */
+    private List<NodeSpec> firewallPeers() {
+        return spec.nodes().stream()
+                .filter(other -> remediation == Remediation.FIREWALL && !other.equals(node))
+                .toList();
+    }
+
+    private List<Edge> edges() {
+        Stream<Edge> others = firewallPeers().stream().map(other -> Edge.ordering(StepIds.facts(other), "facts"));
+        return Stream.concat(Stream.of(Edge.hard(StepIds.facts(node), "facts")), others)
+                .toList();
     }
 
     private RetryPolicy retryPolicy() {
         return switch (remediation) {
+            case CGROUP_V1 -> RetryPolicy.immediate(K3sPaths.CGROUP_V1_OPT_OUT);
             case OLD_VIP -> RetryPolicy.immediate("ip addr");
             case TIME_SYNC ->
                 RetryPolicy.pollUntil(
@@ -86,6 +98,8 @@ final class RemediateNodeStep implements Step {
             case OLD_VIP ->
                 List.of(new PlannedChange(
                         PlannedChange.Verb.REMOVE, spec.addresses().vip() + "/32", node.name()));
+            case CGROUP_V1 ->
+                List.of(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.CGROUP_V1_OPT_OUT, node.name()));
             case TIME_SYNC -> List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "timedatectl set-ntp", node.name()));
             case FIREWALL -> List.of(new PlannedChange(PlannedChange.Verb.OPEN, "ufw, firewalld", node.name()));
             case CGROUP ->
@@ -97,7 +111,7 @@ final class RemediateNodeStep implements Step {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        return switch (diagnose()) {
+        return switch (diagnose(context)) {
             case RemediationStatus.NotNeeded notNeeded ->
                 new ProbeResult.Satisfied(
                         StepOutputs.of(
@@ -121,7 +135,7 @@ final class RemediateNodeStep implements Step {
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        if (diagnose() instanceof RemediationStatus.Needed needed) {
+        if (diagnose(context) instanceof RemediationStatus.Needed needed) {
             NodeClient shell = ports.shell(node);
             for (RemediationStatus.Action action : needed.actions()) {
                 context.log(LocalizableMessage.verbatim(node.name() + ": " + action.description()));
@@ -134,8 +148,15 @@ final class RemediateNodeStep implements Step {
         }
     }
 
-    private RemediationStatus diagnose() throws ProblemException, InterruptedException {
-        return Remediator.of(remediation)
+    private RemediationStatus diagnose(StepContext context) throws ProblemException, InterruptedException {
+        Map<String, Ipv4> flannelAddresses = new TreeMap<>();
+        for (NodeSpec other : firewallPeers()) {
+            context.find(OutputKeys.facts(other.name()))
+                    .flatMap(facts -> facts.otherFlannelAddress(
+                            other.address(), spec.addresses().vip()))
+                    .ifPresent(address -> flannelAddresses.put(other.name(), address));
+        }
+        return Remediator.of(remediation, flannelAddresses)
                 .evaluate(
                         spec,
                         node,

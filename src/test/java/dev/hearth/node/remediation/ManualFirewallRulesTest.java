@@ -4,6 +4,7 @@ package dev.hearth.node.remediation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ManualFirewallRulesTest {
     private static List<String> commands(String... chains) {
         return ManualFirewallRules.commands(
-                RemediatorTest.spec(), RemediatorTest.spec().nodes().getLast(), List.of(chains));
+                RemediatorTest.spec(), RemediatorTest.spec().nodes().getLast(), List.of(chains), Map.of());
     }
 
     @Test
@@ -52,7 +53,10 @@ class ManualFirewallRulesTest {
     @Test
     void allowsEtcdPortsBetweenServers() {
         List<String> server = ManualFirewallRules.commands(
-                RemediatorTest.spec(), RemediatorTest.spec().nodes().getFirst(), List.of("inet filter input input"));
+                RemediatorTest.spec(),
+                RemediatorTest.spec().nodes().getFirst(),
+                List.of("inet filter input input"),
+                Map.of());
         assertEquals(
                 List.of("nft insert rule inet filter input ip saddr 192.168.5.12 tcp dport 2379-2380 accept"),
                 server.stream().filter(line -> line.contains("2379")).toList());

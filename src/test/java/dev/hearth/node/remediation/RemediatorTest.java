@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,8 @@ class RemediatorTest {
      */
     static RemediationStatus evaluate(Remediation remediation, int node, String lines) throws Exception {
         ScriptOutput output = ScriptOutput.parse("node" + node, "survey=1\n" + lines.replace(";", "\n") + "\nend=ok\n");
-        return Remediator.of(remediation).evaluate(spec(), spec().nodes().get(node - 1), output);
+        return Remediator.of(remediation, Map.of())
+                .evaluate(spec(), spec().nodes().get(node - 1), output);
     }
 
     static String describe(RemediationStatus status) {
@@ -281,7 +283,8 @@ class RemediatorTest {
         assertEquals(List.of("10.42.0.0/16", "10.43.0.0/16"), output.all("fw.trusted"));
         assertEquals(
                 "timedatectl set-ntp true",
-                describe(Remediator.of(Remediation.TIME_SYNC).evaluate(spec(), spec().firstServer(), output)));
+                describe(
+                        Remediator.of(Remediation.TIME_SYNC, Map.of()).evaluate(spec(), spec().firstServer(), output)));
     }
 
     /** Runs the real script, which is read-only. */

@@ -176,8 +176,7 @@ public final class PreflightCard extends CachingVBox {
 
     private void showGroups() {
         groups.getChildren()
-                .setAll(model.groups().stream()
-                        .filter(group -> group.worstStatus() != Status.OK)
+                .setAll(model.rootCauseGroups().stream()
                         .map(group -> new CheckResultRow(group, model, texts))
                         .toList());
         List<PreflightViewModel.Group> passed = model.groups().stream()

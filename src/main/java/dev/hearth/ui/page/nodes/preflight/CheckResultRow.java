@@ -60,10 +60,18 @@ public final class CheckResultRow extends CachingVBox {
         getChildren().add(header);
         group.groupByProblem()
                 .forEach(similar -> getChildren()
-                        .add(new FindingDetailPane(
-                                similar, similar.size() == group.findings().size(), model, texts)));
+                        .add(new FindingDetailPane(similar, similar.size() == countChecked(), model, texts)));
         model.draftProperty().addListener(new WeakInvalidationListener(draftListener));
         show();
+    }
+
+    /** Returns the number of nodes that were checked, including those whose finding is shown under its cause. */
+    private long countChecked() {
+        return Math.max(
+                group.findings().size(),
+                model.allFindings().stream()
+                        .filter(finding -> finding.check().equals(group.check()))
+                        .count());
     }
 
     private void show() {
@@ -88,8 +96,7 @@ public final class CheckResultRow extends CachingVBox {
         Finding first = findings.getFirst();
         boolean same = first.problem() == null
                 && findings.stream().allMatch(finding -> finding.found().equals(first.found()));
-        boolean allNodes =
-                findings.size() > 1 && findings.size() == group.findings().size();
+        boolean allNodes = findings.size() > 1 && findings.size() == countChecked();
         return chip(
                 allNodes
                         ? texts.get("preflight.all.nodes", Map.of("count", String.valueOf(findings.size())))

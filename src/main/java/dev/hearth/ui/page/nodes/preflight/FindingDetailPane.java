@@ -72,6 +72,14 @@ final class FindingDetailPane extends CachingVBox {
         if (!text.fix().isBlank()) {
             getChildren().add(hideWhenRemediated(Labels.wrapping(text.fix(), "h-fix"), findings, model));
         }
+        findings.stream()
+                .flatMap(finding -> finding.consequencesIn(model.allFindings()).stream())
+                .flatMap(consequence -> Optional.ofNullable(consequence.problem()).stream())
+                .map(problem -> texts.get(
+                        "preflight.consequence",
+                        Map.of("title", ProblemText.of(problem, texts).title())))
+                .distinct()
+                .forEach(line -> getChildren().add(Labels.wrapping(line, "h-small")));
         findings.forEach(this::addManualCommands);
         List<RemediationOffer> offers = findings.stream()
                 .flatMap(finding -> finding.offers().stream())

@@ -190,6 +190,23 @@ public final class PreflightViewModel {
                 .toList();
     }
 
+    /** Returns the groups that did not pass, without the findings that are shown under their root cause. */
+    public List<Group> rootCauseGroups() {
+        List<Finding> all = allFindings();
+        return groups().stream()
+                .map(group -> new Group(
+                        group.check(),
+                        group.findings().stream()
+                                .filter(finding -> !finding.followsFromAny(all))
+                                .toList()))
+                .filter(group -> group.worstStatus() != Status.OK)
+                .toList();
+    }
+
+    List<Finding> allFindings() {
+        return state.get().report().map(Report::findings).orElse(List.of());
+    }
+
     public boolean isAccepted(Finding finding) {
         return finding.isAccepted(decisions());
     }

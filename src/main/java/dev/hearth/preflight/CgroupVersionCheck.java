@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.port.Preflight.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports cgroup v1, on which the kubelet of Kubernetes 1.35 and later does not start by default (KEP-5573). */
+final class CgroupVersionCheck {
+    private CgroupVersionCheck() {}
+
+    /**
+     * Returns a finding for each node that uses cgroup v1.
+     *
+     * @param k3sVersion the version that new nodes get; if it is unknown, a current one is assumed
+     */
+    static List<Finding> run(List<SurveyedNode> nodes, Optional<String> k3sVersion) {
+        boolean refused = k3sVersion
+                .flatMap(K3sVersion::parse)
+                .map(version -> version.major() > 1 || version.minor() >= 35)
+                .orElse(true);
+        NodeCheck check = NodeCheck.forNewNodes(
+                Remediation.CGROUP_V1.checkId(),
+                node -> refused && node.survey().first("os.cgroup-v1").isEmpty()
+                        ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_CGROUP_V1, "cgroup v1", "cgroup v2")
+                        : CheckResult.ok("cgroup v1"));
+        return nodes.stream()
+                .filter(CgroupVersionCheck::usesV1)
+                .map(node -> node.evaluate(check))
+                .toList();
+    }
+
+    static boolean usesV1(SurveyedNode node) {
+        return node.survey().all("os.cgroup").contains("v1");
+    }
+}
