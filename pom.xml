@@ -574,7 +574,8 @@
       <id>desk</id>
       <properties>
         <test.groups>desk</test.groups>
-        <test.excluded.groups>none</test.excluded.groups>
+        <!-- DashboardLabTest needs empty nodes, as WindowLabTest does, so it runs on its own. -->
+        <test.excluded.groups>dashboard</test.excluded.groups>
         <test.forks>1</test.forks>
       </properties>
     </profile>

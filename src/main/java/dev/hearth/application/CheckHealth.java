@@ -42,7 +42,7 @@ public class CheckHealth {
      * {@link ClusterHealth#workloads()}.
      */
     public List<ComponentInfo> components(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return Components.ALL.describe(spec, ports.releases(spec));
+        return Components.ALL.describe(spec, ports.upstreamReleases(spec.name()));
     }
 
     /** Stores a result for the cluster list, which does not contact any machine. */

@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.node.K3sCertificateExpiry;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.KubeconfigStore;
@@ -75,6 +76,10 @@ public class ProvideClusterAccess {
 
     public String argoCdUrl(PlatformSpec platform) {
         return "https://" + platform.host(ArgoCdManifests.HOST) + "/";
+    }
+
+    public String traefikDashboardUrl(PlatformSpec platform) {
+        return "https://" + platform.host(TraefikManifests.HOST) + "/dashboard/";
     }
 
     /** Returns the host names that must resolve to the ingress IP. */

@@ -63,6 +63,10 @@ public class UseCases {
         return new UninstallCluster(ports, adapters.clusters(), adapters.kubeconfigs());
     }
 
+    public ForgetCluster forgetCluster() {
+        return new ForgetCluster(adapters.clusters(), adapters.journals(), adapters.keychain());
+    }
+
     public TestFailover testFailover() {
         return new TestFailover(ports);
     }

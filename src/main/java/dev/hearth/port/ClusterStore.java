@@ -97,6 +97,9 @@ public interface ClusterStore {
     /** Records that the cluster was torn down, regardless of earlier builds. */
     void markRemoved(String name) throws ProblemException;
 
+    /** Deletes a cluster's folder with everything in it. Symbolic links are deleted, not followed. */
+    void delete(String name) throws ProblemException;
+
     /** Returns the folder of a cluster (journals, kubeconfig, lock.yaml), creating it if necessary. */
     Path folder(String name) throws ProblemException;
 

@@ -10,6 +10,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -206,6 +207,23 @@ public final class FolderClusterStore implements ClusterStore {
             Files.deleteIfExists(built.resolveSibling("releases.yaml"));
         } catch (IOException e) {
             throw unwritable(built, e);
+        }
+    }
+
+    /** Deletes the draft last, so that the cluster stays listed if another file cannot be deleted. */
+    @Override
+    public void delete(String name) throws ProblemException {
+        Path folder = folderOf(name);
+        try {
+            for (Path entry : Files.isDirectory(folder) ? FileTrees.list(folder) : List.<Path>of()) {
+                if (!entry.endsWith(DRAFT_FILE)) {
+                    FileTrees.delete(entry);
+                }
+            }
+            Files.deleteIfExists(folder.resolve(DRAFT_FILE));
+            Files.deleteIfExists(folder);
+        } catch (IOException e) {
+            throw unwritable(folder, e);
         }
     }
 

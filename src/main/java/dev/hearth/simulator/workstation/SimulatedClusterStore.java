@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.support.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -133,6 +134,22 @@ public final class SimulatedClusterStore implements ClusterStore {
     public synchronized void markRemoved(String name) {
         built.remove(name.strip());
         healthChecks.remove(name.strip());
+    }
+
+    @Override
+    public synchronized void delete(String name) throws ProblemException {
+        try {
+            FileTrees.delete(folderPath(name));
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(
+                                    ProblemCode.STORE_UNWRITABLE,
+                                    Map.of("path", folderPath(name).toString()))
+                            .withDetail(e.toString()),
+                    e);
+        }
+        markRemoved(name);
+        drafts.remove(name.strip());
     }
 
     @Override

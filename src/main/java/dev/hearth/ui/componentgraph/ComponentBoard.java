@@ -7,7 +7,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.ProportionalSplitPane;
 import dev.hearth.ui.control.SegmentedControl;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Orientation;
+import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.ColumnConstraints;
@@ -28,6 +27,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.RowConstraints;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.MasterDetailPane;
 
 /**
  * The component graph above one wide pane for the selection. "All steps" replaces the cards with the step graph, which
@@ -47,7 +47,7 @@ public final class ComponentBoard extends CachingVBox {
     private final VBox pane;
     private final ObjectProperty<View> view = new SimpleObjectProperty<>(View.OVERVIEW);
     private View tab = View.OVERVIEW;
-    private Optional<ProportionalSplitPane> split = Optional.empty();
+    private Optional<MasterDetailPane> split = Optional.empty();
     private double stepGraphShare = STEP_GRAPH_SHARE;
 
     /** What the board shows: one of the pane's tabs, or the step graph. */
@@ -144,21 +144,24 @@ public final class ComponentBoard extends CachingVBox {
     /** The cards have a fixed height, while the step graph shares the height with the pane through a divider. */
     private void arrange(boolean showSteps) {
         boolean toggleFocused = allSteps.isFocused();
-        split.ifPresent(previous -> previous.getItems().clear());
+
         getChildren().clear();
         graphCard.showInstead(showSteps ? Optional.of(stepGraph) : Optional.empty());
         paneHeader.setVisible(!showSteps);
         if (showSteps) {
-            ProportionalSplitPane created =
-                    new ProportionalSplitPane(Orientation.VERTICAL, new double[] {stepGraphShare}, graphCard, pane);
+            MasterDetailPane created = new MasterDetailPane(Side.BOTTOM, graphCard, pane, true);
+            created.setAnimated(false);
+            created.setDividerPosition(stepGraphShare);
             VBox.setVgrow(created, Priority.ALWAYS);
             getChildren().add(created);
             split = Optional.of(created);
         } else {
+            // MasterDetailPane has removed the minimum size.
+            graphCard.setMinHeight(USE_COMPUTED_SIZE);
             getChildren().addAll(graphCard, pane);
             split = Optional.empty();
         }
-        // A split pane adds its items to the scene only when its skin is created.
+        // MasterDetailPane adds its nodes to the scene only when its skin is created.
         applyCss();
         if (toggleFocused) {
             allSteps.requestFocus();
@@ -182,10 +185,14 @@ public final class ComponentBoard extends CachingVBox {
         }
     }
 
-    /** Sets the step graph's share of the height, unless the user has dragged the divider. */
+    /**
+     * Sets the step graph's share of the height. A divider that the user has dragged moves only if the share changes.
+     */
     public void setStepGraphShare(double share) {
-        stepGraphShare = share;
-        split.ifPresent(current -> current.setDefaultPositions(share));
+        if (share != stepGraphShare) {
+            stepGraphShare = share;
+            split.ifPresent(current -> current.setDividerPosition(share));
+        }
     }
 
     public ObservableValue<View> viewProperty() {

@@ -3,6 +3,7 @@ package dev.hearth.ui.componentgraph;
 
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
@@ -49,7 +50,7 @@ public final class ComponentCards {
                 plannedFigure(info),
                 0,
                 Optional.empty(),
-                nodeRows(info, node -> reviewState(onNode(ordinals, node), dryRun, probing)),
+                nodeRows(info, prepared.spec(), node -> reviewState(onNode(ordinals, node), dryRun, probing)),
                 // The list of planned changes already shows the problems, with links to their fields.
                 List.of(),
                 ordinals.stream()
@@ -87,7 +88,7 @@ public final class ComponentCards {
                         .average()
                         .orElse(0),
                 Optional.empty(),
-                nodeRows(info, node -> runState(onNode(ordinals, node), run)),
+                nodeRows(info, prepared.spec(), node -> runState(onNode(ordinals, node), run)),
                 List.of(),
                 List.of()));
     }
@@ -126,48 +127,80 @@ public final class ComponentCards {
     }
 
     /**
-     * Returns the cards for the Cluster page. Versions and key figures are the observed ones, never the planned ones.
+     * Returns the cards for the dashboard before a dry run has a result. Versions and key figures are the observed
+     * ones, never the planned ones.
+     *
+     * @param members the nodes as the API server reports them now; empty while it does not respond
+     */
+    public static List<ComponentCard> forHealth(
+            List<ComponentInfo> components,
+            ClusterSpec spec,
+            List<ComponentHealth> health,
+            List<ClusterMember> members,
+            Texts texts) {
+        return components.stream()
+                .map(info -> {
+                    ComponentHealth observed = health.stream()
+                            .filter(each -> each.id().equals(info.id()))
+                            .findFirst()
+                            .orElseGet(() -> ComponentHealth.unknown(info.id()));
+                    List<NodeRow> nodes = nodeRows(info, spec, node -> memberState(node, members));
+                    // The node watch reports a lost node before the next health check does.
+                    boolean outdated = observed.state() == ComponentHealth.State.HEALTHY
+                            && nodes.stream()
+                                    .anyMatch(node -> node.state() == ComponentState.NOT_READY
+                                            || node.state() == ComponentState.DEGRADED);
+                    return new ComponentCard(
+                            info,
+                            outdated ? ComponentState.DEGRADED : healthState(observed.state()),
+                            observed.version(),
+                            outdated ? "" : texts.get(observed.keyFigure()),
+                            0,
+                            Optional.of(Drift.NOT_CHECKED),
+                            nodes,
+                            observed.problems(),
+                            List.of());
+                })
+                .toList();
+    }
+
+    /**
+     * Like {@link #forHealth}, with each component's drift.
      *
      * @param dryRun the state of each step in the last dry run, by ordinal
-     * @param members the nodes as the API server reports them now; empty while it does not respond
      */
     public List<ComponentCard> forCluster(
             List<ComponentHealth> health, IntFunction<StepState> dryRun, List<ClusterMember> members) {
-        return mapComponents((info, ordinals) -> {
-            ComponentHealth observed = health.stream()
-                    .filter(each -> each.id().equals(info.id()))
-                    .findFirst()
-                    .orElseGet(() -> ComponentHealth.unknown(info.id()));
-            List<Integer> drifted = ordinals.stream()
-                    .filter(ordinal -> isDrifted(ordinal, dryRun.apply(ordinal)))
-                    .toList();
-            boolean allProbed =
-                    !ordinals.isEmpty() && ordinals.stream().allMatch(ordinal -> wasProbed(dryRun.apply(ordinal)));
-            Drift drift = !drifted.isEmpty() ? Drift.DRIFTED : allProbed ? Drift.IN_SYNC : Drift.NOT_CHECKED;
-            Stream<Problem> dryRunProblems = ordinals.stream()
-                    .flatMap(ordinal -> dryRun.apply(ordinal).problem().stream())
-                    .filter(problem -> observed.problems().stream().noneMatch(known -> known.code() == problem.code()));
-            List<NodeRow> nodes = nodeRows(info, node -> memberState(node, members));
-            // The node watch reports a lost node before the next health check does.
-            boolean outdated = observed.state() == ComponentHealth.State.HEALTHY
-                    && nodes.stream()
-                            .anyMatch(node -> node.state() == ComponentState.NOT_READY
-                                    || node.state() == ComponentState.DEGRADED);
-            return new ComponentCard(
-                    info,
-                    outdated ? ComponentState.DEGRADED : healthState(observed.state()),
-                    observed.version(),
-                    outdated ? "" : labels.texts().get(observed.keyFigure()),
-                    0,
-                    Optional.of(drift),
-                    nodes,
-                    Stream.concat(observed.problems().stream(), dryRunProblems)
-                            .distinct()
-                            .toList(),
-                    drifted.stream()
-                            .map(ordinal -> labels.stepInLane(prepared.plan().info(ordinal)))
-                            .toList());
-        });
+        return forHealth(prepared.components(), prepared.spec(), health, members, labels.texts()).stream()
+                .map(card -> withDrift(card, dryRun))
+                .toList();
+    }
+
+    private ComponentCard withDrift(ComponentCard card, IntFunction<StepState> dryRun) {
+        List<Integer> ordinals = steps.stepsOf(card.id());
+        List<Integer> drifted = ordinals.stream()
+                .filter(ordinal -> isDrifted(ordinal, dryRun.apply(ordinal)))
+                .toList();
+        boolean allProbed =
+                !ordinals.isEmpty() && ordinals.stream().allMatch(ordinal -> wasProbed(dryRun.apply(ordinal)));
+        Drift drift = !drifted.isEmpty() ? Drift.DRIFTED : allProbed ? Drift.IN_SYNC : Drift.NOT_CHECKED;
+        Stream<Problem> dryRunProblems = ordinals.stream()
+                .flatMap(ordinal -> dryRun.apply(ordinal).problem().stream())
+                .filter(problem -> card.problems().stream().noneMatch(known -> known.code() == problem.code()));
+        return new ComponentCard(
+                card.info(),
+                card.state(),
+                card.version(),
+                card.keyFigure(),
+                0,
+                Optional.of(drift),
+                card.nodes(),
+                Stream.concat(card.problems().stream(), dryRunProblems)
+                        .distinct()
+                        .toList(),
+                drifted.stream()
+                        .map(ordinal -> labels.stepInLane(prepared.plan().info(ordinal)))
+                        .toList());
     }
 
     private static boolean wasProbed(StepState step) {
@@ -211,9 +244,10 @@ public final class ComponentCards {
                 .toList();
     }
 
-    private List<NodeRow> nodeRows(ComponentInfo info, Function<String, ComponentState> stateOfNode) {
+    private static List<NodeRow> nodeRows(
+            ComponentInfo info, ClusterSpec spec, Function<String, ComponentState> stateOfNode) {
         return info.id().equals(ComponentId.K3S)
-                ? prepared.spec().nodes().stream()
+                ? spec.nodes().stream()
                         .map(node -> new NodeRow(node.name(), stateOfNode.apply(node.name())))
                         .toList()
                 : List.of();

@@ -75,6 +75,25 @@ public final class Autosave {
         }
     }
 
+    /**
+     * Stops saving the open draft if it is stored under this name, so that a deleted draft is not written again. Blocks
+     * like {@link #flush}.
+     *
+     * @return whether the open draft was stored under this name
+     */
+    public boolean detachIfStoredAs(String name) {
+        synchronized (location) {
+            boolean open = location.storedName(location.draftIndex())
+                    .filter(stored -> stored.strip().equals(name.strip()))
+                    .isPresent();
+            if (open) {
+                var _ = takePending();
+                location.open(ClusterDraft.empty(), Optional.empty());
+            }
+            return open;
+        }
+    }
+
     /** Returns whether there are changes since the last save, or changes that could not be saved. */
     public synchronized boolean hasUnsavedChanges() {
         return pending.isPresent();

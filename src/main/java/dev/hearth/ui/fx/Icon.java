@@ -75,6 +75,7 @@ public enum Icon {
     FINISH(MaterialDesignF.FLAG_CHECKERED),
     ADD(MaterialDesignP.PLUS),
     REMOVE(MaterialDesignM.MINUS),
+    DELETE(MaterialDesignD.DELETE_OUTLINE),
     OPEN(MaterialDesignF.FOLDER_OPEN),
     BACK(MaterialDesignA.ARROW_LEFT),
     NEXT(MaterialDesignA.ARROW_RIGHT),

@@ -23,19 +23,25 @@ public final class PlanLabels {
     /** The text key for the status of a step without events. */
     private final String waitingKey;
 
+    private final String failedKey;
+
     /** Creates labels for a run, in which a step without events is waiting. */
     public PlanLabels(Texts texts) {
-        this(texts, "status.waiting");
+        this(texts, "status.waiting", "status.failed");
     }
 
-    private PlanLabels(Texts texts, String waitingKey) {
+    private PlanLabels(Texts texts, String waitingKey, String failedKey) {
         this.texts = texts;
+        this.failedKey = failedKey;
         this.waitingKey = waitingKey;
     }
 
-    /** Creates labels for a dry run, in which a step without events has not been probed. */
+    /**
+     * Creates labels for a dry run, in which a step without events has not been probed, and a failed probe does not
+     * mean that the step itself was run and failed.
+     */
     public static PlanLabels forDryRun(Texts texts) {
-        return new PlanLabels(texts, "status.unseen");
+        return new PlanLabels(texts, "status.unseen", "status.problem");
     }
 
     public Texts texts() {
@@ -92,7 +98,9 @@ public final class PlanLabels {
         return texts.get(
                 status == StepStatus.WAITING
                         ? waitingKey
-                        : "status." + status.name().toLowerCase(Locale.ROOT));
+                        : status == StepStatus.FAILED
+                                ? failedKey
+                                : "status." + status.name().toLowerCase(Locale.ROOT));
     }
 
     /** Returns a shorter status text for narrow spaces. */

@@ -194,6 +194,11 @@ public final class MainWindow implements WindowActions {
         root.show(PreferencesDialog.of(preferences, environment.texts(), environment.desktop(), root::hide));
     }
 
+    @Override
+    public void showAbout() {
+        root.show(AboutDialog.of(environment.texts(), root::hide));
+    }
+
     /**
      * Handles another launch of Hearth: brings the window to the front, and opens the plan file if no other cluster is
      * open.

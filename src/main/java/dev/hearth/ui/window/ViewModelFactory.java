@@ -4,6 +4,7 @@ package dev.hearth.ui.window;
 import dev.hearth.application.Adapters;
 import dev.hearth.application.UseCases;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.access.AccessViewModel;
 import dev.hearth.ui.draft.Autosave.DelayScheduler;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
@@ -11,9 +12,11 @@ import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.page.certificates.CertificatesViewModel;
 import dev.hearth.ui.page.cluster.ClusterMonitoringDependencies;
 import dev.hearth.ui.page.cluster.ClusterViewModel;
+import dev.hearth.ui.page.cluster.DashboardModels;
 import dev.hearth.ui.page.cluster.MaintenanceUseCases;
 import dev.hearth.ui.page.cluster.MaintenanceViewModel;
 import dev.hearth.ui.page.cluster.ReplicaSuggestionsViewModel;
+import dev.hearth.ui.page.cluster.RunHistoryViewModel;
 import dev.hearth.ui.page.git.GitViewModel;
 import dev.hearth.ui.page.network.NetworkViewModel;
 import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel;
@@ -29,6 +32,7 @@ import dev.hearth.ui.page.run.FxThreadBatchDispatcher;
 import dev.hearth.ui.page.run.RunViewModel;
 import dev.hearth.ui.page.run.StaleLockTakeover;
 import dev.hearth.ui.page.summary.SummaryViewModel;
+import dev.hearth.ui.page.welcome.ForgetClusterViewModel;
 import dev.hearth.ui.page.welcome.WelcomeViewModel;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageContext;
@@ -56,6 +60,10 @@ public final class ViewModelFactory {
                 adapters.planFiles(),
                 useCases.runPlan(),
                 adapters::initialDraft);
+    }
+
+    public ForgetClusterViewModel forgetCluster(PageContext context) {
+        return new ForgetClusterViewModel(context, useCases.forgetCluster());
     }
 
     public NetworkViewModel network(PageContext context) {
@@ -148,6 +156,16 @@ public final class ViewModelFactory {
 
     public ReplicaSuggestionsViewModel replicaSuggestions(PageContext context, ClusterViewModel cluster) {
         return new ReplicaSuggestionsViewModel(context, cluster, useCases.increaseReplicas(), useCases.runPlan());
+    }
+
+    public DashboardModels dashboard(
+            PageContext context, MaintenanceViewModel maintenance, ReplicaSuggestionsViewModel replicas) {
+        return new DashboardModels(
+                maintenance,
+                replicas,
+                new AccessViewModel(context, useCases.accessCluster(), adapters.kubeconfigs()),
+                new RunHistoryViewModel(context, useCases.runPlan()),
+                changedHostKey(context));
     }
 
     public AddNodeViewModel addNode(

@@ -25,6 +25,7 @@ import dev.hearth.ui.page.certificates.CertificatesViewModel;
 import dev.hearth.ui.page.cluster.ClusterPage;
 import dev.hearth.ui.page.cluster.ClusterViewModel;
 import dev.hearth.ui.page.cluster.MaintenanceViewModel;
+import dev.hearth.ui.page.cluster.PlanNavigation;
 import dev.hearth.ui.page.cluster.ReplicaSuggestionsViewModel;
 import dev.hearth.ui.page.git.GitPage;
 import dev.hearth.ui.page.git.GitViewModel;
@@ -48,6 +49,7 @@ import dev.hearth.ui.page.run.RunViewModel;
 import dev.hearth.ui.page.run.SleepInhibitor;
 import dev.hearth.ui.page.summary.SummaryPage;
 import dev.hearth.ui.page.summary.SummaryViewModel;
+import dev.hearth.ui.page.welcome.ForgetClusterViewModel;
 import dev.hearth.ui.page.welcome.WelcomePage;
 import dev.hearth.ui.page.welcome.WelcomeViewModel;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.BuildStage;
@@ -89,17 +91,24 @@ public final class WizardSession {
     private final Autosave autosave;
     private final KeychainSync keychainSync;
     private final Executor background;
+    private final Executor ui;
+
+    /** The page from which the user last went to the Welcome page. */
+    private PageId pageBeforeWelcome = PageId.WELCOME;
+
     private Runnable addNodeCleanup = () -> {};
 
     public WizardSession(Adapters adapters, UiEnvironment environment, WindowActions window) {
         this.adapters = adapters;
         this.viewModels = new ViewModelFactory(adapters);
         this.background = environment.background();
+        this.ui = environment.ui();
         Texts texts = environment.texts();
         draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
         PageContext context =
                 new PageContext(draft, texts, environment.ui(), environment.background(), environment.clock());
         welcome = viewModels.welcome(context, environment.desktop(), window::startPractice);
+        ForgetClusterViewModel forget = viewModels.forgetCluster(context);
         nodes = viewModels.nodes(context);
         certificates = viewModels.certificates(context);
         git = viewModels.git(context);
@@ -118,6 +127,7 @@ public final class WizardSession {
         List<WizardPage> pages = List.of(
                 new WelcomePage(
                         welcome,
+                        forget,
                         adapters.isPractice(),
                         texts,
                         environment.clock(),
@@ -147,12 +157,10 @@ public final class WizardSession {
                 new LazyPage(
                         cluster,
                         () -> new ClusterPage(
-                                maintenance,
-                                replicas,
-                                viewModels.changedHostKey(context),
+                                viewModels.dashboard(context, maintenance, replicas),
                                 () -> createAddNodeDialog(context, maintenance, environment.desktop()),
                                 environment.desktop(),
-                                this::goToField)));
+                                new PlanNavigation(this::goToPage, this::goToField, this::summaryOf))));
         wizard = new WizardViewModel(
                 draft, pages.stream().map(WizardPage::pageModel).toList());
         nodes.onReady(wizard::advance);
@@ -178,6 +186,8 @@ public final class WizardSession {
                 environment.ui(),
                 environment.scheduler(),
                 problem -> saved.set(new SaveStatus(problem)));
+        welcome.setPendingSave(autosave::flush);
+        forget.setHandlers(this::closeIfOpen, welcome::onEnter);
         keychainSync = new KeychainSync(
                 adapters.keychain(), adapters.secrets(), draft, autosave, environment.ui(), environment.background());
         // Request a garbage collection after a run, to return its memory to the operating system. A collector without
@@ -187,6 +197,7 @@ public final class WizardSession {
                         environment.background().execute(System::gc));
         // Save on every page change, so that a name conflict is found early.
         wizard.currentProperty().addListener((observable, oldValue, newValue) -> {
+            pageBeforeWelcome = oldValue;
             Runnable cleanup = takeAddNodeCleanup();
             environment.background().execute(() -> {
                 autosave.flush();
@@ -307,10 +318,14 @@ public final class WizardSession {
                     imported.draft(),
                     Optional.of(imported.draft()),
                     imported.complete() ? BuildStage.BUILT : BuildStage.PLANNED);
-            if (open(opening, () -> provideSecrets.accept(imported.draft())) && !imported.complete()) {
-                wizard.openFirstIncompletePage();
-            }
-            importView.viewModel().cancel();
+            afterSaving(
+                    () -> {
+                        switchTo(opening, () -> provideSecrets.accept(imported.draft()));
+                        if (!imported.complete()) {
+                            wizard.openFirstIncompletePage();
+                        }
+                    },
+                    importView.viewModel()::cancel);
         });
         return ClusterImportDialog.of(clusterImport, importView, texts, welcome::cancel);
     }
@@ -334,6 +349,16 @@ public final class WizardSession {
         }
     }
 
+    private void goToPage(PageId page) {
+        wizard.navigateTo(page);
+    }
+
+    private Optional<String> summaryOf(PageId page) {
+        return wizard.isApplicable(page)
+                ? Optional.of(wizard.page(page).summary().getValue())
+                : Optional.empty();
+    }
+
     private void goToField(PageId page, FieldPath field) {
         wizard.goToReached(page);
         view.focus(field);
@@ -344,22 +369,69 @@ public final class WizardSession {
      * Review, which checks what is already done. A draft opens on the first page that needs input.
      */
     private void open(WelcomeViewModel.Opening opening) {
-        open(opening, () -> {});
+        afterSaving(
+                () -> {
+                    if (isStillOpen(opening)) {
+                        wizard.navigateTo(pageBeforeWelcome);
+                    } else {
+                        switchTo(opening, () -> {});
+                    }
+                },
+                () -> {});
+    }
+
+    /** Returns whether the user is going back to the cluster that they just left, which keeps the entered passwords. */
+    private boolean isStillOpen(WelcomeViewModel.Opening opening) {
+        boolean built = opening.stage() == BuildStage.BUILT;
+        return wizard.currentProperty().get() == PageId.WELCOME
+                && pageBeforeWelcome != PageId.WELCOME
+                && wizard.isReached(pageBeforeWelcome)
+                && opening.stored().equals(Optional.of(draft.get()))
+                && opening.draft().equals(draft.get())
+                && built == (pageBeforeWelcome == PageId.CLUSTER);
+    }
+
+    /** Closes the open cluster if it is the one that is about to be deleted. Blocks while it is being saved. */
+    private void closeIfOpen(String name) {
+        if (autosave.detachIfStoredAs(name)) {
+            ui.execute(() -> pageBeforeWelcome = PageId.WELCOME);
+        }
     }
 
     /**
-     * Saves the previous cluster's changes first, and keeps that cluster open if they cannot be written.
+     * Saves the open cluster's changes in the background before another one is opened, and keeps it open if they cannot
+     * be written.
+     *
+     * @param openOther is called unless saving has failed
+     * @param finished is called last in either case
+     */
+    private void afterSaving(Runnable openOther, Runnable finished) {
+        Consumer<Optional<Problem>> proceed = failure -> {
+            // Only an unwritable store blocks opening another cluster. Any other save problem would block it
+            // permanently.
+            Optional<Problem> blocker = failure.filter(problem -> problem.code() == ProblemCode.STORE_UNWRITABLE);
+            welcome.setBlocker(blocker);
+            if (blocker.isEmpty()) {
+                openOther.run();
+            }
+            finished.run();
+        };
+        if (autosave.hasUnsavedChanges()) {
+            background.execute(() -> {
+                Optional<Problem> failure = autosave.flush();
+                ui.execute(() -> proceed.accept(failure));
+            });
+        } else {
+            proceed.accept(Optional.empty());
+        }
+    }
+
+    /**
+     * Replaces the open cluster, whose changes have been saved.
      *
      * @param provideSecrets stores the secrets that were already entered for the new cluster
-     * @return whether the new cluster was opened
      */
-    private boolean open(WelcomeViewModel.Opening opening, Runnable provideSecrets) {
-        // Only an unwritable store blocks opening another cluster. Any other save problem would block it permanently.
-        Optional<Problem> unsaved = autosave.flush().filter(problem -> problem.code() == ProblemCode.STORE_UNWRITABLE);
-        welcome.setBlocker(unsaved);
-        if (unsaved.isPresent()) {
-            return false;
-        }
+    private void switchTo(WelcomeViewModel.Opening opening, Runnable provideSecrets) {
         nodes.reset();
         certificates.reset();
         git.reset();
@@ -388,7 +460,6 @@ public final class WizardSession {
         } else {
             wizard.restart(PageId.NETWORK);
         }
-        return true;
     }
 
     /** Saves pending changes immediately and returns the problem if that fails. Blocks while writing. */

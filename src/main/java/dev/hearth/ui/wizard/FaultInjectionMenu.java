@@ -5,14 +5,36 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Icon;
+import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/** Builds the Practice menu of faults that can be injected. Active faults are checked. */
+/** Builds the Practice menu of faults that can be injected, grouped by where they show. Active faults are checked. */
 final class FaultInjectionMenu {
+    /** The groups in menu order. A fault that no group lists is shown below them. */
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "preflight",
+                    List.of(
+                            "vip-taken",
+                            "old-vip",
+                            "wrong-sudo-password",
+                            "clock-off",
+                            "firewall-8472",
+                            "no-memory-cgroup")),
+            new Group(
+                    "build", List.of("node-dies", "slow-join", "corrupt-download", "registry-limit", "wrong-webhook")),
+            new Group(
+                    "services",
+                    List.of("dns-key-read-only", "split-horizon", "acme-rate-limit", "git-host-key-changed")),
+            new Group("computer", List.of("kit-unwritable", "keychain-locked")),
+            new Group("cluster", List.of("san-missing", "service-lb-on", "sealing-key-lost", "certificates-old")));
+
+    private record Group(String id, List<String> faults) {}
+
     private final PracticeGuide guide;
     private final Texts texts;
     private final String idPrefix;
@@ -48,7 +70,20 @@ final class FaultInjectionMenu {
     }
 
     private List<MenuItem> items() {
-        return guide.faults().stream().<MenuItem>map(this::item).toList();
+        List<MenuItem> items = new ArrayList<>();
+        List<InjectableFault> ungrouped = new ArrayList<>(guide.faults());
+        for (Group group : GROUPS) {
+            List<InjectableFault> faults = ungrouped.stream()
+                    .filter(fault -> group.faults().contains(fault.id()))
+                    .toList();
+            ungrouped.removeAll(faults);
+            Menu submenu = new Menu(texts.get("mishap.group." + group.id()));
+            submenu.setId(idPrefix + "-group-" + group.id());
+            faults.forEach(fault -> submenu.getItems().add(item(fault)));
+            items.add(submenu);
+        }
+        ungrouped.forEach(fault -> items.add(item(fault)));
+        return items;
     }
 
     private CheckMenuItem item(InjectableFault fault) {
@@ -63,12 +98,14 @@ final class FaultInjectionMenu {
 
     private String label(InjectableFault fault) {
         String key = "mishap." + fault.id();
-        return texts.get(key) + (texts.has(key + ".needs") ? " " + texts.get(key + ".needs") : "");
+        return texts.get(texts.has(key + ".short") ? key + ".short" : key);
     }
 
     /** Updates an item when the menu opens, because Hearth itself may have fixed the fault. */
     private void refreshItem(MenuItem item) {
-        if (item.getUserData() instanceof InjectableFault fault) {
+        if (item instanceof Menu submenu) {
+            submenu.getItems().forEach(this::refreshItem);
+        } else if (item.getUserData() instanceof InjectableFault fault) {
             item.setDisable(!fault.isEnabled() && !guide.canEnable(fault));
             if (item instanceof CheckMenuItem checkItem) {
                 checkItem.setSelected(fault.isEnabled());

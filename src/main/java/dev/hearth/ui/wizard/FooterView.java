@@ -10,6 +10,7 @@ import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.Map;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
@@ -53,12 +54,15 @@ final class FooterView extends HBox {
 
     private void refresh() {
         PageId current = model.currentProperty().get();
-        boolean shown = current != PageId.WELCOME;
+        boolean shown = current != PageId.WELCOME && current != PageId.CLUSTER;
         setVisible(shown);
         setManaged(shown);
-        List<PageId> ids = model.pageIds();
-        int number = ids.indexOf(current);
-        int count = ids.size() - 1;
+        for (Node part : List.of(progress, position, back)) {
+            part.setVisible(model.currentPage().isWizardStep());
+            part.setManaged(part.isVisible());
+        }
+        int number = model.stepIds().indexOf(current) + 1;
+        int count = model.stepIds().size();
         progress.setProgress(count == 0 ? 0 : (double) number / count);
         position.setText(
                 texts.get("footer.place", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));

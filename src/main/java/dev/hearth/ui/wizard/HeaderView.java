@@ -22,14 +22,15 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.HBox;
 
 /**
- * The wizard's header, with the application and cluster names, the Practice badge, the save status and the theme
- * button.
+ * The wizard's header, with the way back to the cluster list and the dashboard, the cluster name, the Practice badge,
+ * the save status and the theme button.
  */
 final class HeaderView extends HBox {
     private final Texts texts;
     private final Button themeButton;
 
     HeaderView(
+            WizardViewModel wizard,
             DraftModel draft,
             Optional<PracticeMenu> practice,
             ObservableValue<SaveStatus> saveStatus,
@@ -43,8 +44,14 @@ final class HeaderView extends HBox {
                 .addAll(
                         Icon.HEARTH.create("h-brand"),
                         Labels.singleLine(texts.get("app.name"), "h-title"),
+                        navigationButton(wizard, PageId.WELCOME, "open-all-clusters", Icon.BACK, "app.all-clusters"),
                         name,
+                        navigationButton(wizard, PageId.CLUSTER, "open-dashboard", Icon.CLUSTER, "app.dashboard"),
                         Labels.spacer());
+        // The dashboard shows the name itself.
+        name.visibleProperty()
+                .bind(wizard.currentProperty().map(page -> page != PageId.WELCOME && page != PageId.CLUSTER));
+        name.managedProperty().bind(name.visibleProperty());
         practice.ifPresent(getChildren()::add);
         themeButton = Buttons.of("theme", Icon.DARK, "", () -> {}, Styles.FLAT);
         Buttons.withHelp(themeButton, texts.get("app.theme.hint"));
@@ -53,7 +60,10 @@ final class HeaderView extends HBox {
         preferences.setId("preferences");
         preferences.setAccelerator(KeyCombination.keyCombination("Shortcut+COMMA"));
         preferences.setOnAction(event -> window.showPreferences());
-        MenuButton menu = new MenuButton("", Icon.MORE.create(), preferences);
+        MenuItem about = new MenuItem(texts.get("menu.about"), Icon.INFO.create());
+        about.setId("about");
+        about.setOnAction(event -> window.showAbout());
+        MenuButton menu = new MenuButton("", Icon.MORE.create(), preferences, about);
         menu.setId("menu");
         menu.setAccessibleText(texts.get("menu").replace("_", ""));
         LazyTooltip.install(menu, menu.getAccessibleText());
@@ -63,6 +73,23 @@ final class HeaderView extends HBox {
             getChildren().add(new SaveIndicator(saveStatus, texts, window));
         }
         getChildren().addAll(themeButton, menu);
+    }
+
+    /** Creates a button to a page outside the wizard. It is disabled while a run is in progress. */
+    private Button navigationButton(WizardViewModel wizard, PageId target, String id, Icon icon, String textKey) {
+        Button button = Buttons.of(id, icon, texts.get(textKey), () -> wizard.navigateTo(target), Styles.FLAT);
+        button.setMinWidth(USE_PREF_SIZE);
+        button.visibleProperty()
+                .bind(wizard.currentProperty()
+                        .map(page -> page != target
+                                && page != PageId.WELCOME
+                                && (target == PageId.WELCOME || wizard.isReached(target))));
+        button.managedProperty().bind(button.visibleProperty());
+        button.disableProperty()
+                .bind(wizard.currentProperty()
+                        .flatMap(page -> wizard.page(page).mayGoBack())
+                        .map(mayLeave -> !mayLeave));
+        return button;
     }
 
     /**

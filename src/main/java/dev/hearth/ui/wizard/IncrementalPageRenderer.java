@@ -10,9 +10,10 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Control;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.SplitPane;
+import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
+import org.controlsfx.control.MasterDetailPane;
 
 /**
  * Styles and lays out a hidden page in chunks (small subtrees of controls), because doing it all at once would block
@@ -111,7 +112,7 @@ final class IncrementalPageRenderer {
     private static List<Node> children(Node node) {
         return switch (node) {
             case ScrollPane scroll -> Stream.ofNullable(scroll.getContent()).toList();
-            case SplitPane split -> split.getItems();
+            case MasterDetailPane split -> List.of(split.getMasterNode(), split.getDetailNode());
             case Control control -> List.of();
             case Parent parent -> parent.getChildrenUnmodifiable();
             default -> List.of();
@@ -120,13 +121,10 @@ final class IncrementalPageRenderer {
 
     /** Returns the child list in which placeholders can be substituted, or empty if there is none. */
     private static Optional<List<Node>> replaceableChildren(Node node) {
-        return switch (node) {
-            case Pane pane -> Optional.of(pane.getChildren());
-            // Replace the items of a split pane only before it is first rendered, because afterwards that would move
-            // its dividers.
-            case SplitPane split when split.getSkin() == null -> Optional.of(split.getItems());
-            default -> Optional.empty();
-        };
+        // A BorderPane forgets the position of a child that is removed.
+        return node instanceof Pane pane && !(pane instanceof BorderPane)
+                ? Optional.of(pane.getChildren())
+                : Optional.empty();
     }
 
     private record Chunk(List<Node> siblings, Region placeholder, Node root) {

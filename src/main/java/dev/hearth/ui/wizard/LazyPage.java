@@ -2,8 +2,10 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.domain.problem.FieldPath;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,11 @@ public final class LazyPage implements WizardPage {
     @Override
     public Node view() {
         return resolve().view();
+    }
+
+    @Override
+    public Optional<Pane> sidebar() {
+        return resolve().sidebar();
     }
 
     @Override

@@ -45,6 +45,11 @@ public interface PageModel {
         return new SimpleBooleanProperty(true);
     }
 
+    /** Returns whether the page is shown with the step list and the progress. Asked whenever the page is entered. */
+    default boolean isWizardStep() {
+        return true;
+    }
+
     /** Called when the page is shown. */
     default void onEnter() {}
 

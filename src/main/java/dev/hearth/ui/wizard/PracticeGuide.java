@@ -29,9 +29,12 @@ final class PracticeGuide {
         NAMED,
         MENDED,
         /** The cluster is built and has no problems. */
-        STANDS
+        STANDS,
+        /** Like {@link #STANDS}, after the spare machine has been added. */
+        GROWN
     }
 
+    private static final int SIMULATED_MACHINES = 4;
     private static final Set<PageId> POST_BUILD_PAGES = EnumSet.of(PageId.DONE, PageId.CLUSTER);
 
     /**
@@ -144,8 +147,8 @@ final class PracticeGuide {
             Optional<Problem> firstProblem =
                     wizard.currentPage().problems().getValue().stream().findFirst();
             if (firstProblem.isEmpty() || current.fault().isEmpty()) {
-                state.set(
-                        new State(firstProblem.isEmpty() ? Phase.STANDS : Phase.NAMED, Optional.empty(), firstProblem));
+                Phase running = draft.get().nodes().size() < SIMULATED_MACHINES ? Phase.STANDS : Phase.GROWN;
+                state.set(new State(firstProblem.isEmpty() ? running : Phase.NAMED, Optional.empty(), firstProblem));
                 return;
             }
         }

@@ -53,7 +53,7 @@ final class PracticeGuideView extends CachingVBox {
         header.getChildren().add(restartButton);
         header.setAlignment(Pos.CENTER_LEFT);
         text.setId("story-text");
-        clearButton = Buttons.of("story-mend", Icon.WRENCH, texts.get("story.mend"), guide::clearFaults, Styles.SMALL);
+        clearButton = Buttons.of("story-mend", Icon.UNDO, texts.get("story.mend"), guide::clearFaults, Styles.SMALL);
         faultButton = new FaultInjectionMenu(guide, texts, "story-choose").button(texts.get("story.choose"));
         getChildren().addAll(header, text, clearButton, faultButton);
         guide.stateProperty().subscribe(this::show);

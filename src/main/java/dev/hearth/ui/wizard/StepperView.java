@@ -5,11 +5,7 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import javafx.css.PseudoClass;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 
 /** The step list on the left. Pages that can be opened are clickable. */
 final class StepperView extends CachingVBox {
@@ -19,56 +15,50 @@ final class StepperView extends CachingVBox {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("close");
 
     private final WizardViewModel model;
-    private final String needsNodes;
+    private final Texts texts;
     private final Map<PageId, StepperItem> items = new EnumMap<>(PageId.class);
 
-    /**
-     * Creates the list.
-     *
-     * @param guide the Practice guide, shown below the steps
-     */
-    StepperView(WizardViewModel model, Texts texts, Optional<? extends Region> guide) {
+    StepperView(WizardViewModel model, Texts texts) {
         this.model = model;
-        this.needsNodes = texts.get("step.needs-nodes");
+        this.texts = texts;
         getStyleClass().add("h-stepper");
         setId("stepper");
         setAccessibleText(texts.get("step.list"));
         int number = 1;
-        for (PageId id : model.pageIds()) {
-            if (id != PageId.WELCOME) {
-                StepperItem item = new StepperItem(id, number++, texts);
-                item.setOnAction(event -> model.goToReached(id));
-                items.put(id, item);
-                model.stateOf(id).addListener((observable, oldValue, newValue) -> refresh());
-                model.page(id).summary().addListener((observable, oldValue, newValue) -> refresh());
-                getChildren().add(item);
-            }
+        for (PageId id : model.stepIds()) {
+            StepperItem item = new StepperItem(id, number++, texts);
+            item.setOnAction(event -> model.goToReached(id));
+            items.put(id, item);
+            model.stateOf(id).addListener((observable, oldValue, newValue) -> refresh());
+            model.page(id).summary().addListener((observable, oldValue, newValue) -> refresh());
+            getChildren().add(item);
         }
-        guide.ifPresent(this::addGuide);
+        heightProperty()
+                .subscribe(height -> pseudoClassStateChanged(COMPACT, height.doubleValue() < COMPACT_BELOW_HEIGHT));
+        // Otherwise the normal spacing would set the minimum height, and a short window would never become compact.
+        setMinHeight(0);
         model.currentProperty().addListener((observable, oldValue, newValue) -> refresh());
         refresh();
     }
 
-    private void addGuide(Region guide) {
-        Region spacer = new Region();
-        VBox.setVgrow(spacer, Priority.ALWAYS);
-        guide.setMinHeight(USE_PREF_SIZE);
-        heightProperty()
-                .subscribe(height -> pseudoClassStateChanged(COMPACT, height.doubleValue() < COMPACT_BELOW_HEIGHT));
-        getChildren().addAll(spacer, guide);
-        // Otherwise the normal spacing would set the minimum height, and a short window would never become compact.
-        setMinHeight(0);
-    }
-
     private void refresh() {
-        items.forEach((id, item) ->
-                item.show(model.stateOf(id).get(), id == model.currentProperty().get(), model.canOpen(id), note(id)));
+        items.forEach((id, item) -> {
+            item.show(model.stateOf(id).get(), id == model.currentProperty().get(), model.canOpen(id), note(id));
+            item.setVisible(model.currentPage().isWizardStep());
+            item.setManaged(item.isVisible());
+        });
     }
 
+    /** Returns the page's summary, or what it takes to get there. */
     private String note(PageId id) {
         if (model.isReached(id)) {
             return model.isApplicable(id) ? model.page(id).summary().getValue() : "";
         }
-        return id == PageId.REVIEW || id == PageId.RUN ? needsNodes : "";
+        return switch (id) {
+            case REVIEW -> texts.get("step.needs-nodes");
+            case RUN -> texts.get("step.after-review");
+            case DONE -> texts.get("step.after-build");
+            default -> "";
+        };
     }
 }

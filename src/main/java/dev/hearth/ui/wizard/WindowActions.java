@@ -20,4 +20,7 @@ public interface WindowActions {
 
     /** Opens the preferences dialog. */
     void showPreferences();
+
+    /** Opens the dialog with Hearth's version and license. */
+    void showAbout();
 }

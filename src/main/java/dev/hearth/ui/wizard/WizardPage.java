@@ -2,7 +2,9 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.domain.problem.FieldPath;
+import java.util.Optional;
 import javafx.scene.Node;
+import javafx.scene.layout.Pane;
 
 /** A page of the wizard, consisting of a model and a view. */
 public interface WizardPage {
@@ -16,4 +18,9 @@ public interface WizardPage {
 
     /** Focuses the control where work on this page begins. */
     default void focusFirst() {}
+
+    /** Returns the page's own sidebar, which takes the Practice guide in place of the step list. */
+    default Optional<Pane> sidebar() {
+        return Optional.empty();
+    }
 }

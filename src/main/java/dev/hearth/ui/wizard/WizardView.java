@@ -17,8 +17,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The wizard's frame, with the header, the step list, the current page and the footer. */
@@ -26,6 +31,11 @@ public final class WizardView extends BorderPane {
     private final Map<PageId, WizardPage> pages = new EnumMap<>(PageId.class);
     private final WizardViewModel model;
     private final HeaderView header;
+    private final StepperView stepper;
+
+    /** The Practice guide, at the bottom of whichever sidebar is shown. */
+    private final Optional<VBox> guidePanel;
+
     private final StackPane pageArea = new StackPane();
     /** For each preloaded page, the number of controls that were still unrendered afterwards. */
     private final Map<PageId, Integer> unrenderedAfterPreload = new EnumMap<>(PageId.class);
@@ -56,6 +66,7 @@ public final class WizardView extends BorderPane {
         Optional<SimulationSpeedMenu> speedMenu =
                 practiceControls.simulationSpeed().map(speed -> new SimulationSpeedMenu(speed, texts));
         header = new HeaderView(
+                model,
                 draft,
                 practiceControls.isPractice()
                         ? Optional.of(new PracticeMenu(guide, speedMenu, texts, window))
@@ -65,12 +76,12 @@ public final class WizardView extends BorderPane {
                 window);
         pageArea.getStyleClass().add("h-page");
         setTop(header);
-        setLeft(new StepperView(
-                model,
-                texts,
-                practiceControls.isPractice()
-                        ? Optional.of(new PracticeGuideView(guide, speedMenu, texts, window::startPractice))
-                        : Optional.empty()));
+        stepper = new StepperView(model, texts);
+        stepper.managedProperty().bind(stepper.visibleProperty());
+        guidePanel = practiceControls.isPractice()
+                ? Optional.of(alignAtBottom(new PracticeGuideView(guide, speedMenu, texts, window::startPractice)))
+                : Optional.empty();
+        setLeft(stepper);
         setCenter(pageArea);
         setBottom(new FooterView(model, texts));
         model.currentProperty().addListener((observable, oldValue, newValue) -> {
@@ -183,9 +194,28 @@ public final class WizardView extends BorderPane {
         showingIncrementally = false;
         unrenderedAfterPreload.put(model.currentProperty().get(), 0);
         pageArea.getChildren().setAll(page().view());
+        arrangeSidebar();
         if (focus) {
             focusFirst();
         }
+    }
+
+    private static VBox alignAtBottom(Region guide) {
+        guide.setMinHeight(USE_PREF_SIZE);
+        VBox panel = new VBox(guide);
+        panel.setAlignment(Pos.BOTTOM_LEFT);
+        VBox.setVgrow(panel, Priority.ALWAYS);
+        return panel;
+    }
+
+    /**
+     * Shows the step list for the wizard's steps. During another operation in Practice mode, it holds only the guide.
+     */
+    private void arrangeSidebar() {
+        Pane sidebar = page().sidebar().orElse(stepper);
+        guidePanel.filter(panel -> !sidebar.getChildren().contains(panel)).ifPresent(sidebar.getChildren()::add);
+        stepper.setVisible(model.currentPage().isWizardStep()
+                || (guidePanel.isPresent() && model.currentProperty().get() == PageId.RUN));
     }
 
     private WizardPage page() {

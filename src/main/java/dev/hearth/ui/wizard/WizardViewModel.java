@@ -125,6 +125,13 @@ public final class WizardViewModel {
         return List.copyOf(pages.keySet());
     }
 
+    /** Returns the pages of the step list, which has neither the Welcome page nor the dashboard. */
+    List<PageId> stepIds() {
+        return pageIds().stream()
+                .filter(id -> id != PageId.WELCOME && id != PageId.CLUSTER)
+                .toList();
+    }
+
     public PageModel page(PageId id) {
         return Objects.requireNonNull(pages.get(id), id::id);
     }
@@ -267,6 +274,10 @@ public final class WizardViewModel {
     }
 
     private void show(PageId id) {
+        if (current.get() == PageId.CLUSTER) {
+            // An operation such as adding a node has changed the plan and applied it, so no page is out of date.
+            visitedInputs.replaceAll((page, inputs) -> page(page).upstreamInputs(draft.get()));
+        }
         if (isReached(current.get())) {
             visitedInputs.put(current.get(), currentPage().upstreamInputs(draft.get()));
             currentPage().onLeave();

@@ -76,7 +76,7 @@ class FolderClusterStoreIT {
         assertEquals(List.of(), store.loadProblems());
     }
 
-    /** The Cluster page runs a health check twice a minute. */
+    /** The dashboard runs a health check every few seconds. */
     @Test
     void writesHealthCheckOnlyWhenChangedOrStale() throws Exception {
         store.save(draftNamed("home"));

@@ -26,6 +26,9 @@ public final class RecordingClusterStore implements ClusterStore {
     /** If present, the problem with which listing and writing fail. */
     public Optional<Problem> problem = Optional.empty();
 
+    /** Called before each listing and write. */
+    public volatile Runnable onAccess = () -> {};
+
     private Instant now = UiSamples.NOW;
     private final SimulatedClusterStore delegate = new SimulatedClusterStore(IdleHomelab.newFolder(), () -> now);
 
@@ -113,11 +116,18 @@ public final class RecordingClusterStore implements ClusterStore {
     }
 
     @Override
+    public void delete(String name) throws ProblemException {
+        throwInjectedProblem();
+        delegate.delete(name);
+    }
+
+    @Override
     public Path folder(String name) throws ProblemException {
         return delegate.folder(name);
     }
 
     private void throwInjectedProblem() throws ProblemException {
+        onAccess.run();
         if (problem.isPresent()) {
             throw problem.get().asException();
         }

@@ -168,6 +168,12 @@ public final class Screenshots {
         MODE.foldersFor(name).forEach(folder -> save(rendered, folder.resolve(fileName(name, theme))));
     }
 
+    /** Writes a showing scene to a file as it is now, whichever scenes this test run renders. */
+    public static void writeTo(Scene scene, Path file) {
+        settle(scene.getWindow());
+        save(toBufferedImage(Fx.get(() -> scene.snapshot(null))), file);
+    }
+
     static String fileName(String name, Theme theme) {
         return name + "-" + theme.name().toLowerCase(Locale.ROOT) + ".png";
     }

@@ -45,6 +45,9 @@ public final class SessionFixture {
 
         @Override
         public void showPreferences() {}
+
+        @Override
+        public void showAbout() {}
     }
 
     private SessionFixture(FakeAdapters adapters, WizardSession session, FakeDesktopIntegration desktop) {

@@ -8,6 +8,9 @@ import dev.hearth.ui.wizard.PageId;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 
 /**
@@ -25,10 +28,20 @@ public final class WizardTour implements AutoCloseable {
 
     /** Toggles a Practice fault through the menu, using the keyboard. */
     public void toggleFault(String id) {
+        List<MenuItem> groups = Fx.get(() -> List.copyOf(
+                ((Menu) ((MenuButton) app.find("practice")).getItems().getFirst()).getItems()));
         keyboard.tabTo("practice").press(KeyCode.SPACE).press(KeyCode.DOWN).press(KeyCode.RIGHT);
-        List<String> menuOrder =
-                List.of("vip-taken", "node-dies", "wrong-sudo-password", "corrupt-download", "slow-join");
-        for (int i = 0; i < menuOrder.indexOf(id); i++) {
+        for (MenuItem group : groups) {
+            List<String> ids = Fx.get(() -> ((Menu) group)
+                    .getItems().stream()
+                            .filter(item -> !item.isDisable())
+                            .map(MenuItem::getId)
+                            .toList());
+            if (ids.contains("mishap-" + id)) {
+                keyboard.press(KeyCode.RIGHT);
+                ids.subList(0, ids.indexOf("mishap-" + id)).forEach(_ -> keyboard.press(KeyCode.DOWN));
+                break;
+            }
             keyboard.press(KeyCode.DOWN);
         }
         keyboard.press(KeyCode.ENTER);

@@ -129,12 +129,12 @@ class EveryPageIT {
      * commands and the log.
      */
     private void checkOrientation(PageId page, NodeOrientation direction, Scene scene) {
-        Node stepper = scene.lookup("#stepper");
-        boolean stepperOnRight = stepper.localToScene(stepper.getLayoutBounds()).getMinX() > scene.getWidth() / 2;
-        if (stepperOnRight != (direction == NodeOrientation.RIGHT_TO_LEFT)) {
-            layoutViolations.add(page + " stepper " + direction);
+        Node brand = scene.lookup(".h-brand");
+        boolean mirrored = brand.localToScene(brand.getLayoutBounds()).getMinX() > scene.getWidth() / 2;
+        if (mirrored != (direction == NodeOrientation.RIGHT_TO_LEFT)) {
+            layoutViolations.add(page + " header " + direction);
         }
-        if (((Labeled) scene.lookup("#next")).getGraphic().getScaleX() != (stepperOnRight ? -1 : 1)) {
+        if (((Labeled) scene.lookup("#next")).getGraphic().getScaleX() != (mirrored ? -1 : 1)) {
             layoutViolations.add(page + " arrow " + direction);
         }
         for (String selector : List.of("#subnet-map", ".graph", "#component-graph", ".h-mono", "#run-log")) {

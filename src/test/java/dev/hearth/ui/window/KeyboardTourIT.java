@@ -95,8 +95,22 @@ class KeyboardTourIT {
                 "welcome-kit",
                 "open-home",
                 "open-attic",
+                "remove-attic",
                 "theme");
         app.screenshot("welcome");
+        keyboard.tabTo("remove-attic").press(KeyCode.ENTER);
+        Fx.await("the removal asks for confirmation", () -> app.scene().lookup("#forget-dialog") != null);
+        tour.awaitPage(PageId.WELCOME, "forget-cancel");
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("remove-attic", keyboard.focusedId());
+        keyboard.tabTo("menu")
+                .press(KeyCode.SPACE)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.ENTER);
+        tour.awaitPage(PageId.WELCOME, "about-close");
+        app.screenshot("about");
+        keyboard.press(KeyCode.ESCAPE);
         visitImportDialogs();
         keyboard.tabTo("welcome-practice").press(KeyCode.ENTER);
     }
@@ -397,7 +411,7 @@ class KeyboardTourIT {
                 "run-stop",
                 "practice",
                 "theme");
-        assertTrue(cardText("kube-vip").startsWith("kube-vip, Installed"), cardText("kube-vip"));
+        assertTrue(cardText("k3s").contains("node2 Installing"), cardText("k3s"));
         assertTrue(tour.text("run-remaining").endsWith("min left"), tour.text("run-remaining"));
         app.screenshot("build");
         app.screenshotSmall("run-small");
@@ -518,16 +532,18 @@ class KeyboardTourIT {
         tour.assertTabReaches(
                 "cluster-look",
                 "cluster-growth",
-                "cluster-removal",
-                "cluster-snapshot",
                 "cluster-more",
+                "open-all-clusters",
+                "section-overview",
+                "section-settings",
                 "all-steps",
                 "component-k3s",
                 "component-overview-scroll",
-                "cluster-members",
                 "theme");
         app.screenshot("cluster");
         app.screenshotSmall("cluster-small");
+        visitSections();
+        openSection("nodes", "cluster-members", "cluster-removal", "cluster-drill");
         keyboard.tabTo("cluster-removal").press(KeyCode.ENTER);
         Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
         assertEquals("aftercare-cancel", keyboard.focusedId());
@@ -546,14 +562,9 @@ class KeyboardTourIT {
         keyboard.press(KeyCode.ESCAPE);
         Fx.await("the dialog is closed", () -> app.scene().lookup("#aftercare-dialog") == null);
         assertEquals("cluster-removal", keyboard.focusedId());
+        openSection("overview", "component-k3s");
         visitAddNode();
-        keyboard.tabTo("cluster-more")
-                .press(KeyCode.SPACE)
-                .press(KeyCode.DOWN)
-                .press(KeyCode.DOWN)
-                .press(KeyCode.DOWN)
-                .press(KeyCode.DOWN)
-                .press(KeyCode.ENTER);
+        keyboard.tabTo("cluster-more").press(KeyCode.SPACE).press(KeyCode.UP).press(KeyCode.ENTER);
         Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
         app.screenshot("cluster-uninstall");
         keyboard.press(KeyCode.ESCAPE);
@@ -566,6 +577,30 @@ class KeyboardTourIT {
                         && tour.text("cluster-age").equals("Updated just now"));
         assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "the page itself offers the repair");
         app.screenshot("cluster-away");
+    }
+
+    private void visitSections() {
+        openSection("network", "open-page-network");
+        openSection("access", "done-link-argo-cd-open", "done-authority-save", "done-server-copy");
+        openSection("backups", "cluster-snapshot", "cluster-kit-check", "cluster-sealing-key");
+        openSection("history", "history-runs", "history-log", "history-log-copy");
+        Fx.await(
+                "the failed and the resumed build are listed",
+                () -> ((ListView<?>) app.find("history-runs")).getItems().size() == 2);
+        openSection("settings", "open-page-nodes", "open-page-review", "open-page-done");
+        keyboard.tabTo("open-page-network").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.NETWORK, "name");
+        app.screenshotSmall("cluster-edit-small");
+        keyboard.tabTo("open-dashboard").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.CLUSTER, "cluster-look");
+        Fx.await("the dry run has finished", () -> tour.text("cluster-drift").equals("No drift"));
+    }
+
+    private void openSection(String section, String... controls) {
+        keyboard.tabTo("section-" + section).press(KeyCode.ENTER);
+        tour.awaitPage(PageId.CLUSTER, "section-" + section);
+        tour.assertTabReaches(controls);
+        app.screenshotSmall("cluster-" + section + "-small");
     }
 
     /** Walks through the dialog without adding the node. The checks look the same as on the Nodes page. */
@@ -603,8 +638,8 @@ class KeyboardTourIT {
                 () -> app.scene().lookup("#growth-others") instanceof Labeled others
                         && others.getText().startsWith("0 changes"));
         Fx.await(
-                "the page shows the age of its health check",
-                () -> tour.text("cluster-age").equals("Updated 30 s ago"));
+                "the age of the health check has advanced",
+                () -> tour.text("cluster-age").endsWith(" s ago"));
         app.screenshot("cluster-add-review");
         keyboard.press(KeyCode.ESCAPE);
         Fx.await("the dialog is closed", () -> app.scene().lookup("#growth-dialog") == null);

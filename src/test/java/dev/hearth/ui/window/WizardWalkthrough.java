@@ -52,7 +52,10 @@ final class WizardWalkthrough {
                 () -> session().draft().lastRunProperty().get().isPresent());
         leavePage(PageId.RUN, "next");
         leavePage(PageId.DONE, "next");
-        leavePage(PageId.CLUSTER, "step-network");
+        for (String section : List.of("nodes", "network", "access", "backups", "history", "settings")) {
+            leavePage(PageId.CLUSTER, "section-" + section);
+        }
+        leavePage(PageId.CLUSTER, "open-page-network");
         awaitPage(PageId.NETWORK);
     }
 

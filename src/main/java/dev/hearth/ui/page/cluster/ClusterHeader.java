@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import atlantafx.base.theme.Styles;
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentState;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.HealthIcon;
@@ -19,6 +23,7 @@ import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -28,6 +33,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -44,8 +50,11 @@ final class ClusterHeader extends CachingVBox {
     private final Label headline = Labels.singleLine("", "h-title");
     private final Label age = Labels.singleLine("", "h-muted", "h-small");
     private final Label health = Labels.wrapping("", "h-small");
+    private final Label drift = Labels.singleLine("", "h-muted", "h-small");
+    private final Button repairButton;
     private final VBox secretPrompts = new CachingVBox(6);
     private final VBox planErrors = new CachingVBox();
+    private List<Problem> shownFailures = List.of();
     private final Button refreshButton;
     private final ObservableValue<Boolean> refreshing;
 
@@ -54,7 +63,7 @@ final class ClusterHeader extends CachingVBox {
         this.navigate = navigate;
         this.texts = model.texts();
         this.refreshing = DelayedBusyIndicator.visibility(model.refreshingProperty());
-        getStyleClass().addAll("h-card", "run-header");
+        getStyleClass().add("dashboard-header");
         headline.setId("cluster-headline");
         headline.setMinWidth(0);
         health.setId("cluster-health");
@@ -64,19 +73,31 @@ final class ClusterHeader extends CachingVBox {
         refreshButton = Buttons.of("cluster-look", Icon.RETRY, texts.get("cluster.look"), model::refreshManually);
         Buttons.withHelp(refreshButton, texts.get("help.cluster-look"));
         refreshButton.setMinWidth(Region.USE_PREF_SIZE);
-        HBox top = new HBox(12, headline, Labels.spacer(), age, refreshButton);
+        drift.setId("cluster-drift");
+        drift.setMinWidth(Region.USE_PREF_SIZE);
+        MaintenanceControls controls = new MaintenanceControls(maintenance);
+        repairButton = controls.button(OperationType.REPAIR, Styles.SMALL);
+        Button upgradeButton = controls.button(OperationType.UPGRADE, Styles.SMALL);
+        maintenance.upgradeProperty().subscribe(upgrade -> setShown(upgradeButton, upgrade.isPresent()));
+        HBox top = new HBox(
+                8,
+                headline,
+                Labels.spacer(),
+                age,
+                refreshButton,
+                controls.button(OperationType.GROWTH),
+                controls.moreMenu());
         top.setAlignment(Pos.CENTER_LEFT);
-        getChildren()
-                .addAll(
-                        top,
-                        new TextWithButtons(health, new MaintenanceButtons(maintenance)),
-                        planErrors,
-                        changedHostKeyRow(keys),
-                        secretPrompts);
+        HBox details = new HBox(8, health, Labels.spacer(), drift, repairButton, upgradeButton);
+        details.setAlignment(Pos.CENTER_LEFT);
+        getChildren().addAll(top, details, planErrors, changedHostKeyRow(keys), secretPrompts);
         model.healthProperty().subscribe(value -> update());
         model.problems().subscribe(value -> update());
         model.refreshedAtProperty().subscribe(value -> update());
-        refreshing.subscribe(active -> updateAge());
+        model.healthCheckedAtProperty().subscribe(value -> update());
+        model.specProperty().subscribe(value -> update());
+        model.components().cardsProperty().subscribe(value -> update());
+        refreshing.subscribe(active -> update());
         model.statusProperty().subscribe(value -> update());
         model.secretPromptsProperty().subscribe(this::showSecretPrompts);
     }
@@ -87,85 +108,114 @@ final class ClusterHeader extends CachingVBox {
 
     /** Updates the displayed age. Called once a second, because the age grows without any event. */
     void updateAge() {
-        age.setText(
-                refreshing.getValue()
-                        ? texts.get("cluster.looking")
-                        : model.refreshedAtProperty()
-                                .getValue()
-                                .map(at -> texts.get(
-                                        "cluster.looked",
-                                        Map.of("age", RelativeTime.formatWithSeconds(at, model.now(), texts))))
-                                .orElse(""));
+        age.setText(model.healthCheckedAtProperty()
+                .getValue()
+                .map(at -> texts.get(
+                        "cluster.looked", Map.of("age", RelativeTime.formatWithSeconds(at, model.now(), texts))))
+                .orElse(""));
     }
 
     private void update() {
         Optional<ClusterHealth> value = model.healthProperty().getValue();
         Optional<ClusterSpec> spec = model.specProperty().getValue();
         Optional<ClusterStepStates> status = model.statusProperty().getValue();
-        String name = spec.map(ClusterSpec::name).orElse("");
-        boolean inSync = status.filter(ClusterStepStates::isInSync).isPresent();
-        boolean partiallyChecked = !model.secretPromptsProperty().getValue().isEmpty();
-        String title = texts.get(
-                "cluster.headline",
-                Map.of(
-                        "name",
-                        name,
-                        "state",
-                        value.isEmpty()
-                                ? texts.get("cluster.state.unknown")
-                                : inSync && partiallyChecked && value.get().level(true) == ClusterHealth.Level.HEALTHY
-                                        ? texts.get("cluster.state.partly")
-                                        : HealthText.level(value.get(), inSync, texts)));
-        // Skip the update if the title is unchanged, because every probed step triggers one and each new icon must be
-        // restyled. Each health level has a distinct title, so the icon is unchanged too.
-        if (!title.equals(headline.getText())) {
-            headline.setText(title);
-            headline.setGraphic(
-                    value.isEmpty()
-                            ? Icon.SEARCH.create("h-running")
-                            : HealthIcon.of(value.get().level(inSync)));
-        }
+        updateHeadline(spec, value);
+
         List<String> lines = new ArrayList<>();
-        spec.ifPresent(clusterSpec ->
-                value.ifPresent(health -> lines.addAll(HealthText.describe(health, clusterSpec, texts))));
+        spec.ifPresentOrElse(
+                clusterSpec -> value.ifPresent(found -> lines.addAll(HealthText.describe(found, clusterSpec, texts))),
+                () -> lines.add(texts.get("cluster.invalid")));
         status.flatMap(UpgradeOffer::of).ifPresent(upgrade -> lines.add(texts.get("cluster.newer")));
         status.flatMap(ClusterStepStates::findOutdatedUserFiles)
                 .ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
         health.setText(String.join(" ", lines));
-        setShown(health, !lines.isEmpty());
-        planErrors
-                .getChildren()
-                .setAll(
-                        status.isPresent()
-                                ? List.of()
-                                : model.problems().getValue().stream()
-                                        .map(problem -> new ProblemRow(problem, texts))
-                                        .toList());
-        setShown(planErrors, !planErrors.getChildren().isEmpty());
+
+        int changes = model.dryRunProperty().getValue().count();
+        drift.setText(refreshing.getValue() ? texts.get("cluster.looking") : driftText(changes));
+        setShown(repairButton, changes > 0 || !model.problems().getValue().isEmpty());
+
+        // Rebuilding unchanged rows would take the focus from their buttons.
+        if (!shownFailures.equals(model.checkFailures())) {
+            shownFailures = model.checkFailures();
+            planErrors
+                    .getChildren()
+                    .setAll(shownFailures.stream()
+                            .map(problem -> new ProblemRow(problem, texts))
+                            .toList());
+        }
+        setShown(planErrors, !shownFailures.isEmpty());
         updateAge();
     }
 
+    /** The headline reports health only. Drift has its own label. */
+    private void updateHeadline(Optional<ClusterSpec> spec, Optional<ClusterHealth> value) {
+        boolean checking =
+                spec.isPresent() && model.healthCheckedAtProperty().getValue().isEmpty();
+        String state = value.map(this::stateKey).orElse(checking ? "checking" : "unknown");
+        String title = texts.get(
+                "cluster.headline", Map.of("name", model.clusterName(), "state", texts.get("cluster.state." + state)));
+        // Skip the update if the title is unchanged, because every probed step triggers one and each new icon must be
+        // restyled.
+        if (!title.equals(headline.getText())) {
+            headline.setText(title);
+            headline.setGraphic(value.map(found -> HealthIcon.of(found.level(true)))
+                    .orElseGet(
+                            () -> checking ? Icon.SEARCH.create("h-running") : Icon.NOT_CHECKED.create("h-waiting")));
+        }
+    }
+
+    private String stateKey(ClusterHealth found) {
+        boolean partial = found.level(true) == ClusterHealth.Level.HEALTHY
+                && model.components().cardsProperty().getValue().stream()
+                        .anyMatch(card -> card.state() == ComponentState.UNKNOWN);
+        return partial ? "partly" : found.level(true).name().toLowerCase(Locale.ROOT);
+    }
+
+    private String driftText(int changes) {
+        if (changes > 0) {
+            return texts.get("cluster.drift.found", Map.of("count", String.valueOf(changes)));
+        }
+        if (model.refreshedAtProperty().getValue().isEmpty()) {
+            return texts.get("cluster.drift.unchecked");
+        }
+        boolean complete = model.secretPromptsProperty().getValue().isEmpty()
+                && model.statusProperty()
+                        .getValue()
+                        .filter(ClusterStepStates::isInSync)
+                        .isPresent();
+        return texts.get(complete ? "cluster.drift.none" : "cluster.drift.partly");
+    }
+
     private void showSecretPrompts(List<MissingSecretsPrompt> prompts) {
-        secretPrompts.getChildren().setAll(prompts.stream().map(this::row).toList());
+        secretPrompts.getChildren().setAll(prompts.isEmpty() ? List.of() : List.of(promptRow(prompts)));
         setShown(secretPrompts, !prompts.isEmpty());
         update();
     }
 
-    private Node row(MissingSecretsPrompt prompt) {
+    /** Puts all prompts in one row, so that they do not push the components out of view. */
+    private Node promptRow(List<MissingSecretsPrompt> prompts) {
         Label text = Labels.wrapping(
-                texts.get("cluster.asked." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes()))),
-                "h-small");
-        HBox.setHgrow(text, Priority.ALWAYS);
-        Button button = Buttons.of(
-                "cluster-asked-" + prompt.page().id(),
-                Icon.KEY,
-                texts.get(
-                        "cluster.asked.go",
-                        Map.of("page", texts.get("page." + prompt.page().id() + ".title"))),
-                () -> navigate.accept(prompt.page(), prompt.field()),
-                "small");
-        button.setMinWidth(Region.USE_PREF_SIZE);
-        return row(Icon.INFO.create("h-running"), text, button);
+                prompts.size() == 1 ? promptText(prompts.getFirst()) : texts.get("cluster.asked.several"), "h-small");
+        text.setGraphic(Icon.INFO.create("h-running"));
+        text.setGraphicTextGap(10);
+        FlowPane buttons = new FlowPane(8, 6);
+        for (MissingSecretsPrompt prompt : prompts) {
+            String page = prompt.page().id();
+            buttons.getChildren()
+                    .add(Buttons.withHelp(
+                            Buttons.of(
+                                    "cluster-asked-" + page,
+                                    Icon.KEY,
+                                    texts.get("cluster.asked.go", Map.of("page", texts.get("page." + page + ".title"))),
+                                    () -> navigate.accept(prompt.page(), prompt.field()),
+                                    Styles.SMALL),
+                            promptText(prompt)));
+        }
+        return new TextWithButtons(text, buttons);
+    }
+
+    private String promptText(MissingSecretsPrompt prompt) {
+        return texts.get("cluster.asked." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes())));
     }
 
     private static HBox row(Node icon, Label text, Button button) {

@@ -8,7 +8,6 @@ import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
@@ -29,32 +28,32 @@ import dev.hearth.ui.steps.StepDetailFactory;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableValue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Monitors an existing cluster while its page is visible. Each refresh is a dry run of the plan; between refreshes, the
- * nodes are watched through the API server. Used only on the FX thread.
+ * Monitors an existing cluster while its page is visible. Health is polled every few seconds, drift is found by a less
+ * frequent dry run of the plan, and the nodes are watched through the API server. Used only on the FX thread.
  */
 public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterViewModel.class);
+    private static final Duration DRY_RUN_INTERVAL = Duration.ofSeconds(30);
 
     private final PageContext context;
     private final ClusterMonitoringDependencies monitoring;
     private final PlanLabels labels;
     private final DryRunTask dryRunTask;
-    private Optional<ClusterHealth> lastHealth = Optional.empty();
+    private final HealthMonitor healthMonitor;
     private final ClusterNodeWatch live;
     private final RefreshTimer refreshTimer;
     private final ObjectProperty<Boolean> refreshing = new SimpleObjectProperty<>(false);
@@ -73,15 +72,15 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private Optional<ClusterSpec> currentSpec = Optional.empty();
     private DryRunResult pendingDryRun = DryRunResult.empty();
     private Optional<Problem> planError = Optional.empty();
-    private Runnable leaveHandler = () -> {};
+    private final List<Runnable> leaveHandlers = new ArrayList<>();
     private boolean entered;
     private boolean hidden;
     private boolean dialogOpen;
     private boolean userSelected;
     private boolean outdated;
-    private int generation;
-    private long lastHealthRequest;
-    private long shownHealthRequest;
+
+    /** Whether SSH connections may retry a rejected password. */
+    private boolean interactive;
 
     /**
      * Creates the view model.
@@ -99,7 +98,11 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         this.dryRunTask = new DryRunTask(monitoring.runPlan(), context.background(), context.ui());
         this.live =
                 new ClusterNodeWatch(monitoring.watchNodes(), context.background(), context.ui(), monitoring.clock());
-        this.refreshTimer = new RefreshTimer(delay, random, context.ui(), this::refresh);
+        this.refreshTimer = new RefreshTimer(DRY_RUN_INTERVAL, delay, random, context.ui(), this::refresh);
+        this.healthMonitor =
+                new HealthMonitor(context, monitoring.checkHealth(), delay, random, this::prepareHealthPoll);
+        healthMonitor.resultProperty().subscribe(this::onHealthChecked);
+        healthMonitor.componentsProperty().subscribe((oldValue, newValue) -> recompute());
         live.stateProperty().addListener((observable, oldValue, newValue) -> onMembersChanged(oldValue, newValue));
         context.draft().keychainStateProperty().addListener((observable, oldValue, newValue) -> {
             if (newValue.loadCount() != oldValue.loadCount()) {
@@ -133,6 +136,11 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     @Override
+    public boolean isWizardStep() {
+        return false;
+    }
+
+    @Override
     public void onEnter() {
         entered = true;
         startMonitoring();
@@ -142,12 +150,12 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     public void onLeave() {
         entered = false;
         stopMonitoring();
-        leaveHandler.run();
+        leaveHandlers.forEach(Runnable::run);
     }
 
-    /** Sets the handler that is called when the user leaves the page. */
+    /** Adds a handler that is called when the user leaves the page. */
     void onLeft(Runnable handler) {
-        leaveHandler = handler;
+        leaveHandlers.add(handler);
     }
 
     /** Pauses monitoring while the window is not visible. */
@@ -172,13 +180,14 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
             reset();
         }
         if (spec.isPresent()) {
+            healthMonitor.start(spec.get());
             live.start(spec.get(), unknownMembers(spec.get()));
             refresh();
         }
     }
 
     private void stopMonitoring() {
-        generation++;
+        healthMonitor.stop();
         refreshTimer.stop();
         dryRunTask.cancel();
         refreshing.set(false);
@@ -188,8 +197,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
 
     private void reset() {
         setStatus(Optional.empty());
-        lastHealth = Optional.empty();
-        health.set(Optional.empty());
+
         refreshedAt.set(Optional.empty());
         dryRun.set(DryRunResult.empty());
         planError = Optional.empty();
@@ -219,6 +227,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     void setDialogOpen(boolean open) {
         dialogOpen = open;
         if (open) {
+            interactive = true;
             context.background().execute(() -> monitoring.hosts().setInteractive(true));
         }
     }
@@ -228,6 +237,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (!secretPrompts.get().isEmpty()) {
             dryRunTask.cancel();
         }
+        healthMonitor.checkNow();
         startDryRun(true);
     }
 
@@ -235,6 +245,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         Optional<ClusterSpec> spec = currentSpec;
         if (spec.isPresent() && entered && !hidden && !dryRunTask.isRunning()) {
             refreshTimer.stop();
+            interactive = attended;
             Optional<PreparedPlan> plan =
                     status.get().map(ClusterStepStates::prepared).filter(existing -> !outdated);
             dryRunTask.start(
@@ -281,7 +292,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (DryRunTask.containsRunEnd(entries)) {
             dryRun.set(pendingDryRun);
             refreshedAt.set(Optional.of(context.clock().instant()));
-            fetchHealth();
+            // The dry run may have fetched a kubeconfig that the last health check lacked.
+            healthMonitor.checkNow();
             refreshTimer.scheduleNext();
         }
         recompute();
@@ -302,7 +314,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (oldValue.isPresent()
                 && newValue.isPresent()
                 && !availabilityKey(oldValue.get()).equals(availabilityKey(newValue.get()))) {
-            fetchHealth();
+            healthMonitor.checkNow();
             refresh();
         }
     }
@@ -318,41 +330,51 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
      * displayed health is never older than the node list.
      */
     private void mergeLiveHealth() {
-        health.set(lastHealth.map(found ->
-                live.stateProperty().getValue().map(now -> now.applyTo(found)).orElse(found)));
+        health.set(healthMonitor
+                .resultProperty()
+                .getValue()
+                .flatMap(HealthMonitor.Result::health)
+                .map(found -> live.stateProperty()
+                        .getValue()
+                        .map(now -> now.applyTo(found))
+                        .orElse(found)));
     }
 
-    /** Starts a health check. Checks can overlap, so a result is dropped if that of a later check is already shown. */
-    private void fetchHealth() {
-        long request = ++lastHealthRequest;
-        int startedGeneration = generation;
-        currentSpec.ifPresent(spec -> context.background().execute(() -> {
-            try {
-                ClusterHealth found = monitoring.checkHealth().check(spec);
-                context.ui().execute(() -> {
-                    if (startedGeneration == generation && request > shownHealthRequest) {
-                        shownHealthRequest = request;
-                        lastHealth = Optional.of(found);
-                        mergeLiveHealth();
-                        recompute();
-                        saveHealthCheck(spec.name());
-                    }
-                });
-            } catch (ProblemException e) {
-                LOG.info("Cannot check the health of {}: {}", spec.name(), e.getMessage());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+    /**
+     * Returns whether a scheduled health check may start. A check logs in to the servers if it needs a newer
+     * kubeconfig, and retrying a rejected password every few seconds would lock the account.
+     */
+    private boolean prepareHealthPoll() {
+        if (interactive && !dialogOpen) {
+            interactive = false;
+            context.background().execute(() -> monitoring.hosts().setInteractive(false));
+        }
+        return !dialogOpen;
+    }
+
+    /** Shows a health result. If a component's state has changed, the dry run's findings are out of date too. */
+    private void onHealthChecked(Optional<HealthMonitor.Result> previous, Optional<HealthMonitor.Result> latest) {
+        mergeLiveHealth();
+        recompute();
+        currentSpec.ifPresent(spec -> saveHealthCheck(spec.name()));
+        if (previous.isPresent()
+                && latest.isPresent()
+                && !componentStates(previous.get()).equals(componentStates(latest.get()))) {
+            refresh();
+        }
+    }
+
+    private static List<ComponentHealth.State> componentStates(HealthMonitor.Result result) {
+        return result.health().stream()
+                .flatMap(found -> found.components().stream())
+                .map(ComponentHealth::state)
+                .toList();
     }
 
     /** Saves the health result for the cluster list on the Welcome page, which does not contact any machine itself. */
     private void saveHealthCheck(String name) {
-        boolean inSync = status.get().filter(ClusterStepStates::isInSync).isPresent();
-        // Drift is unknown until a dry run has finished.
         health.get()
-                .filter(found -> refreshedAt.get().isPresent())
-                .map(found -> LastHealthCheck.of(context.clock().instant(), found, inSync))
+                .map(found -> LastHealthCheck.of(context.clock().instant(), found, true))
                 .ifPresent(healthCheck -> context.background()
                         .execute(() -> monitoring.checkHealth().saveResult(name, healthCheck)));
     }
@@ -399,16 +421,38 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         status.set(updated);
     }
 
-    private List<ComponentCard> componentCards(ClusterStepStates current) {
+    private List<ComponentCard> componentCards() {
         List<ComponentHealth> observed =
                 health.get().map(ClusterHealth::components).orElse(List.of());
-        List<ClusterMember> members = current.live()
+        List<ClusterMember> members = live.stateProperty()
+                .getValue()
                 .filter(update -> update.problem().isEmpty())
                 .map(State::members)
                 .orElse(List.of());
-        return componentSteps
-                .map(steps -> new ComponentCards(steps, texts()).forCluster(observed, current::step, members))
+        return status.get()
+                .flatMap(current -> componentSteps.map(
+                        steps -> new ComponentCards(steps, texts()).forCluster(observed, current::step, members)))
+                .or(() -> currentSpec.map(spec -> ComponentCards.forHealth(
+                        healthMonitor.componentsProperty().getValue(), spec, observed, members, texts())))
                 .orElse(List.of());
+    }
+
+    /** Returns why components are Degraded or Down. */
+    List<Problem> healthProblems() {
+        return health.get().stream()
+                .flatMap(found -> found.components().stream())
+                .filter(component -> component.state().isFaulty())
+                .flatMap(component -> component.problems().stream())
+                .toList();
+    }
+
+    /** Returns why the health check or the dry run could not start. */
+    List<Problem> checkFailures() {
+        return Stream.concat(
+                        healthMonitor.resultProperty().getValue().flatMap(HealthMonitor.Result::failure).stream(),
+                        planError.stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the step to show while the user has not selected one, or -1. */
@@ -421,12 +465,17 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
 
     private void recompute() {
         refreshing.set(dryRunTask.isRunning());
-        List<Problem> found = new ArrayList<>(planError.stream().toList());
-        status.get().ifPresent(current -> found.addAll(current.problems()));
+        List<Problem> found = Stream.of(
+                        checkFailures(),
+                        healthProblems(),
+                        status.get().map(ClusterStepStates::problems).orElse(List.of()))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         if (!found.equals(problems.get())) {
-            problems.set(List.copyOf(found));
+            problems.set(found);
         }
-        components.show(status.get().map(this::componentCards).orElse(List.of()));
+        components.show(componentCards());
         components.followMostUrgent();
         if (!userSelected) {
             selected.set(status.get().map(this::suggestStep).orElse(-1));
@@ -463,7 +512,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         return context.clock().instant();
     }
 
-    /** Whether a refresh is in progress. */
+    /** Whether a dry run is in progress. */
     ObservableValue<Boolean> refreshingProperty() {
         return refreshing;
     }
@@ -481,7 +530,12 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         return health;
     }
 
-    /** When the last refresh finished. */
+    /** When the last health check finished, whether or not it succeeded. */
+    ObservableValue<Optional<Instant>> healthCheckedAtProperty() {
+        return healthMonitor.resultProperty().map(result -> result.map(HealthMonitor.Result::at));
+    }
+
+    /** When the last dry run finished. */
     public ObservableValue<Optional<Instant>> refreshedAtProperty() {
         return refreshedAt;
     }
@@ -506,5 +560,9 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
 
     SimpleIntegerProperty selectedProperty() {
         return selected;
+    }
+
+    String clusterName() {
+        return context.draft().get().name().strip();
     }
 }

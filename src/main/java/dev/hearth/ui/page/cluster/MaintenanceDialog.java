@@ -19,8 +19,6 @@ import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
-import dev.hearth.ui.control.UncachedScrollPane;
-import dev.hearth.ui.dryrun.ChangeRows;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -52,8 +50,6 @@ import javafx.scene.layout.VBox;
  * name if the operation is irreversible.
  */
 final class MaintenanceDialog {
-    /** Maximum height of the change list, in pixels. */
-    private static final double CHANGE_LIST_MAX_HEIGHT = 260;
 
     private static final Set<OperationType> DESTRUCTIVE =
             EnumSet.of(OperationType.REMOVAL, OperationType.UNINSTALL, OperationType.RESTORE);
@@ -190,7 +186,7 @@ final class MaintenanceDialog {
 
     private List<Node> contentFor(OperationType operation) {
         return switch (operation) {
-            case REPAIR -> List.of(changeList());
+            case REPAIR -> List.of(new RepairPane(model.cluster()));
             case KIT_CHECK ->
                 List.of(
                         recoveryKitField(),
@@ -218,20 +214,6 @@ final class MaintenanceDialog {
             case UPGRADE -> List.of(upgradeList());
             case DRILL, SEALING_KEY, BUILD, GROWTH -> List.of();
         };
-    }
-
-    private Node changeList() {
-        VBox rows = new CachingVBox(14);
-        model.cluster()
-                .statusProperty()
-                .getValue()
-                .ifPresent(status -> rows.getChildren()
-                        .setAll(new ChangeRows(status.prepared().plan(), texts)
-                                .of(model.cluster().dryRunProperty().getValue())));
-        UncachedScrollPane scroll =
-                UncachedScrollPane.focusableList("aftercare-changes", texts.get("review.changes.title"), rows);
-        scroll.setMaxHeight(CHANGE_LIST_MAX_HEIGHT);
-        return scroll;
     }
 
     /** Lists the current k3s version of each outdated node and the components that a subsequent repair upgrades. */

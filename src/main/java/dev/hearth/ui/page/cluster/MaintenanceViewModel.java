@@ -93,6 +93,7 @@ public final class MaintenanceViewModel {
         confirmation.addListener((observable, oldValue, newValue) -> cluster.setDialogOpen(newValue.isPresent()));
         // Close the confirmation when its page is left or its plan changes.
         cluster.onLeft(this::cancel);
+        cluster.dryRunProperty().subscribe((oldValue, newValue) -> recompute());
         context.draft().draftProperty().addListener((observable, oldValue, newValue) -> cancel());
     }
 

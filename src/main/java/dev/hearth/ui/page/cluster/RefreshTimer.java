@@ -11,10 +11,11 @@ import java.util.function.DoubleSupplier;
  * lockstep.
  */
 final class RefreshTimer {
-    static final Duration INTERVAL = Duration.ofSeconds(30);
-    /** The maximum jitter, as a fraction of {@link #INTERVAL}. */
+
+    /** The maximum jitter, as a fraction of the interval. */
     static final double JITTER = 0.2;
 
+    private final Duration interval;
     private final DelayScheduler delay;
     private final DoubleSupplier random;
     private final Executor ui;
@@ -27,7 +28,8 @@ final class RefreshTimer {
      *
      * @param random random values from 0 to 1
      */
-    RefreshTimer(DelayScheduler delay, DoubleSupplier random, Executor ui, Runnable task) {
+    RefreshTimer(Duration interval, DelayScheduler delay, DoubleSupplier random, Executor ui, Runnable task) {
+        this.interval = interval;
         this.delay = delay;
         this.random = random;
         this.ui = ui;
@@ -39,7 +41,7 @@ final class RefreshTimer {
         stop();
         int scheduledGeneration = generation;
         Duration wait =
-                Duration.ofMillis(Math.round(INTERVAL.toMillis() * (1 + JITTER * (2 * random.getAsDouble() - 1))));
+                Duration.ofMillis(Math.round(interval.toMillis() * (1 + JITTER * (2 * random.getAsDouble() - 1))));
         cancel = delay.schedule(
                 wait,
                 () -> ui.execute(() -> {

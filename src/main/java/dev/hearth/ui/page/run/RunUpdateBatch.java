@@ -7,6 +7,7 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.steps.EventLogFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

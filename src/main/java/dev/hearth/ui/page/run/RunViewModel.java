@@ -114,6 +114,12 @@ public final class RunViewModel implements PageModel {
         return PageId.RUN;
     }
 
+    /** Other operations start from the dashboard and return to it. */
+    @Override
+    public boolean isWizardStep() {
+        return operation() == OperationType.BUILD;
+    }
+
     /** The reasons why the run failed or is stalled. */
     @Override
     public ObservableValue<List<Problem>> problems() {

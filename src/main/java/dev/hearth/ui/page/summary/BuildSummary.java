@@ -10,6 +10,7 @@ import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
+import dev.hearth.ui.access.WebUiLinks;
 import dev.hearth.ui.members.ClusterMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,13 +25,12 @@ import java.util.stream.Stream;
  * What a run verified, read from the evidence of its final steps.
  *
  * @param ready whether the run succeeded; if not, the other fields hold partial results
- * @param server the URL of the API server at the VIP
  * @param verifications the items that the plan verifies, in plan order
  */
 record BuildSummary(
         boolean ready,
         ClusterSpec spec,
-        String server,
+
         List<Verification> verifications,
         WebUiLinks webUis,
         List<ClusterMember> members,
@@ -67,7 +67,6 @@ record BuildSummary(
         return new BuildSummary(
                 run.outcome().equals(Optional.of(RunEvent.Outcome.READY)),
                 spec,
-                "https://" + spec.addresses().vip() + ":6443",
                 Arrays.stream(VerificationItem.values())
                         .filter(item -> run.step(item.step()).isPresent())
                         .map(item -> new Verification(item, findObservation(run, item.step())))

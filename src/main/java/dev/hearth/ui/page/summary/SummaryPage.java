@@ -1,31 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.access.AccessCards;
+import dev.hearth.ui.access.CopyableLine;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.control.UncachedScrollPane;
-import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.members.MembersCard;
-import dev.hearth.ui.page.summary.SummaryViewModel.MergeState;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.Map;
 import java.util.Optional;
-import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -33,22 +27,17 @@ import javafx.scene.layout.VBox;
 public final class SummaryPage implements WizardPage {
     private final SummaryViewModel model;
     private final Texts texts;
-    private final DesktopIntegration desktop;
+    private final AccessCards accessCards;
     private final VBox content = new CachingVBox();
-    private final ObservableValue<Optional<MergeState>> merge;
-    private final ObservableValue<Optional<AdminPasswordViewModel.State>> passwordState;
-    private Optional<AdminPasswordCard> passwordCard = Optional.empty();
+
     private Optional<MembersCard> membersCard = Optional.empty();
     private final ScrollPane root = new UncachedScrollPane(content);
 
     public SummaryPage(SummaryViewModel model, DesktopIntegration desktop) {
         this.model = model;
-        this.desktop = desktop;
+
         this.texts = model.texts();
-        this.merge = DelayedBusyIndicator.ofOptional(
-                model.mergeStateProperty(), state -> state == MergeState.UNKNOWN || state == MergeState.RUNNING);
-        this.passwordState = DelayedBusyIndicator.ofOptional(
-                model.password().stateProperty(), state -> state.phase() == AdminPasswordViewModel.Phase.UNKNOWN);
+        this.accessCards = new AccessCards(model.access(), desktop);
         root.setId("page-done");
         root.getStyleClass().addAll("h-page", "done-page");
         root.setFitToWidth(true);
@@ -78,17 +67,8 @@ public final class SummaryPage implements WizardPage {
         columns.setHgap(16);
         columns.getColumnConstraints().addAll(percentColumn(58), percentColumn(42));
         VBox right = new CachingVBox(16);
-        PlatformSpec platform = summary.spec().platform();
-        if (platform != null && !summary.webUis().links().isEmpty()) {
-            right.getChildren().add(new WebUiCard(summary, platform, model, desktop));
-        }
-        passwordCard.ifPresent(AdminPasswordCard::dispose);
-        passwordCard = platform == null
-                ? Optional.empty()
-                : Optional.of(new AdminPasswordCard(
-                        model.password(), passwordState, summary.spec().name(), texts));
-        passwordCard.ifPresent(right.getChildren()::add);
-        right.getChildren().addAll(kubeconfigCard(summary), nextStepsCard(summary));
+        right.getChildren().addAll(accessCards.create(summary.spec(), summary.webUis()));
+        right.getChildren().add(nextStepsCard(summary));
         columns.add(
                 new CachingVBox(
                         16,
@@ -115,68 +95,6 @@ public final class SummaryPage implements WizardPage {
         return card;
     }
 
-    private Region kubeconfigCard(BuildSummary summary) {
-        Label file = label("", "h-mono", "h-small");
-        file.setId("done-file");
-        file.textProperty().bind(model.kubeconfigPathProperty());
-        Label context = label(model.contextText(summary), "h-small");
-        context.setId("done-context");
-        VBox card = card(
-                "done.kubeconfig", Icon.KEY, new CopyableLine("done-server", summary.server(), texts), context, file);
-        VBox mergeBox = new CachingVBox(8);
-        mergeBox.setId("done-merge");
-        card.getChildren().add(mergeBox);
-        merge.subscribe(state -> {
-            boolean hadFocus = mergeBox.getScene() != null
-                    && mergeBox.lookupAll(".button").stream().anyMatch(Node::isFocused);
-            mergeBox.getChildren().setAll(state.map(this::mergeControls).orElseGet(() -> label("", "h-small")));
-            if (hadFocus) {
-                mergeBox.lookupAll(".button").stream()
-                        .findFirst()
-                        .ifPresentOrElse(Node::requestFocus, this::focusFirst);
-            }
-        });
-        return card;
-    }
-
-    private Node mergeControls(MergeState state) {
-        return switch (state) {
-            case UNKNOWN -> label(texts.get("done.merge.looking"), "h-muted", "h-small");
-            case OFFERED ->
-                Buttons.withHelp(
-                        button("done-merge-ask", "done.merge", Icon.ADD, model::requestMerge),
-                        texts.get("help.done-merge-ask"));
-            case CONFIRMING -> {
-                Button confirm = button("done-merge-yes", "done.merge.yes", Icon.CHECK, model::merge);
-                confirm.getStyleClass().add("accent");
-                Label question = label(model.mergeQuestion(), "h-small");
-                question.setId("done-merge-question");
-                yield new CachingVBox(
-                        8,
-                        question,
-                        new HBox(8, confirm, button("done-merge-no", "done.merge.no", Icon.BACK, model::cancelMerge)));
-            }
-            case RUNNING -> label(texts.get("done.merge.running"), "h-muted", "h-small");
-            case DONE -> mergeResultLabel(Icon.OK.create("h-done"));
-            case FAILED ->
-                new CachingVBox(
-                        8,
-                        ProblemViews.withCopyButton(
-                                mergeResultLabel(Icon.ERROR.create("h-failed")),
-                                "done-merged-copy",
-                                model.mergeMessageProperty()::get,
-                                texts),
-                        button("done-merge-again", "done.merge.again", Icon.RETRY, model::checkKubeconfig));
-        };
-    }
-
-    private Label mergeResultLabel(Node icon) {
-        Label result = label(model.mergeMessageProperty().get(), "h-small");
-        result.setId("done-merged");
-        result.setGraphic(icon);
-        return result;
-    }
-
     private Region nextStepsCard(BuildSummary summary) {
         String kubectl = "kubectl --context " + summary.context() + " ";
         return card(
@@ -188,10 +106,6 @@ public final class SummaryPage implements WizardPage {
                 new CopyableLine("done-next-pods", kubectl + "get pods -A", texts),
                 label(texts.get("done.next.server"), "h-small"),
                 new CopyableLine("done-next-server", "sudo k3s kubectl get nodes", texts));
-    }
-
-    private Button button(String id, String key, Icon icon, Runnable action) {
-        return Buttons.of(id, icon, texts.get(key), action);
     }
 
     private VBox card(String key, Icon icon, Node... parts) {

@@ -13,10 +13,9 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.KubeconfigStore;
-import dev.hearth.support.UserFileWriter;
+import dev.hearth.ui.access.AccessViewModel;
 import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.members.ClusterNodeWatch;
@@ -24,7 +23,6 @@ import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -34,8 +32,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
-import javafx.beans.property.SimpleStringProperty;
-import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,36 +43,19 @@ import org.slf4j.LoggerFactory;
 public final class SummaryViewModel implements PageModel {
     private static final Logger LOG = LoggerFactory.getLogger(SummaryViewModel.class);
 
-    /** The state of the merge into the user's kubeconfig. */
-    enum MergeState {
-        /** The user's kubeconfig has not been checked yet. */
-        UNKNOWN,
-        /** The merge is offered. */
-        OFFERED,
-        /** The user requested the merge and must confirm it. */
-        CONFIRMING,
-        RUNNING,
-        DONE,
-        FAILED
-    }
-
     private final DraftModel draft;
     private final BuildCluster buildCluster;
     private final RunPreparedPlan runPlan;
-    private final ProvideClusterAccess accessCluster;
-    private final KubeconfigStore kubeconfigs;
+
     private final Texts texts;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<Optional<BuildSummary>> summary = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<MergeState> mergeState = new SimpleObjectProperty<>(MergeState.UNKNOWN);
+
     private final InstantSource clock;
     private final ClusterNodeWatch live;
-    private final AdminPasswordViewModel password;
+    private final AccessViewModel access;
     private final AsyncValue<Optional<LastFailoverTest>> failoverTest;
-    private final AsyncValue<Path> caExport;
-    private final StringProperty mergeMessage = new SimpleStringProperty("");
-    private final StringProperty kubeconfigPath = new SimpleStringProperty("");
 
     public SummaryViewModel(
             PageContext context,
@@ -87,8 +66,7 @@ public final class SummaryViewModel implements PageModel {
             KubeconfigStore kubeconfigs) {
         this.buildCluster = buildCluster;
         this.runPlan = runPlan;
-        this.accessCluster = accessCluster;
-        this.kubeconfigs = kubeconfigs;
+
         Texts texts = context.texts();
         DraftModel draft = context.draft();
         Executor background = context.background();
@@ -99,9 +77,9 @@ public final class SummaryViewModel implements PageModel {
         this.background = background;
         this.ui = ui;
         this.live = new ClusterNodeWatch(watchNodes, background, ui, context.clock());
-        this.password = new AdminPasswordViewModel(accessCluster, background, ui);
+        this.access = new AccessViewModel(context, accessCluster, kubeconfigs);
         this.failoverTest = new AsyncValue<>(background, ui);
-        this.caExport = new AsyncValue<>(background, ui);
+
         draft.lastRunProperty()
                 .subscribe(run -> draft.preparedProperty()
                         .get()
@@ -123,11 +101,8 @@ public final class SummaryViewModel implements PageModel {
     }
 
     private void setSummary(Optional<BuildSummary> result) {
-        password.reset();
-        caExport.reset();
+        access.setCluster(result.map(BuildSummary::spec));
         summary.set(result);
-        mergeState.set(MergeState.UNKNOWN);
-        mergeMessage.set("");
     }
 
     @Override
@@ -193,116 +168,13 @@ public final class SummaryViewModel implements PageModel {
                 .ifPresent(result -> failoverTest.load(() ->
                         LastFailoverTest.find(runPlan.history(result.spec().name()))));
         summary.get().filter(BuildSummary::ready).ifPresent(result -> live.start(result.spec(), result.members()));
-        summary.get()
-                .filter(result -> result.spec().platform() != null)
-                .ifPresent(result -> password.checkStored(result.spec().name()));
-        checkKubeconfig();
-    }
-
-    /**
-     * Checks whether the user's kubeconfig already contains the cluster. Also retries after a failure, which may have
-     * been fixed.
-     */
-    void checkKubeconfig() {
-        if (mergeState.get() == MergeState.FAILED) {
-            mergeState.set(MergeState.UNKNOWN);
-        }
-        summary.get()
-                .filter(result -> mergeState.get() == MergeState.UNKNOWN)
-                .ifPresent(result -> background.execute(() -> {
-                    try {
-
-                        Path clusterKubeconfig = clusterKubeconfig(result);
-                        boolean alreadyMerged = kubeconfigs.contains(
-                                kubeconfigs.defaultFile(), result.context(), kubeconfigs.load(clusterKubeconfig));
-                        ui.execute(() -> {
-                            kubeconfigPath.set(clusterKubeconfig.toString());
-                            mergeMessage.set(alreadyMerged ? text("done.merged.already", Map.of()) : "");
-                            mergeState.set(alreadyMerged ? MergeState.DONE : MergeState.OFFERED);
-                        });
-                    } catch (ProblemException e) {
-                        onMergeFailed(e.problem());
-                    }
-                }));
+        access.load();
     }
 
     @Override
     public void onLeave() {
         live.stop();
-        password.hide();
-    }
-
-    private Path clusterKubeconfig(BuildSummary result) throws ProblemException {
-        return accessCluster.kubeconfig(result.spec().name());
-    }
-
-    /** Asks for confirmation. Nothing is written before {@link #merge()}. */
-    void requestMerge() {
-        mergeState.set(MergeState.CONFIRMING);
-    }
-
-    void cancelMerge() {
-        mergeState.set(MergeState.OFFERED);
-    }
-
-    /** Adds the cluster to the user's kubeconfig and keeps a backup of the previous file beside it. */
-    void merge() {
-        summary.get()
-                .filter(result -> mergeState.get() == MergeState.CONFIRMING)
-                .ifPresent(result -> {
-                    mergeState.set(MergeState.RUNNING);
-                    background.execute(() -> {
-                        try {
-
-                            Optional<Path> backup = kubeconfigs.merge(
-                                    kubeconfigs.defaultFile(),
-                                    result.context(),
-                                    kubeconfigs.load(clusterKubeconfig(result)));
-                            ui.execute(() -> {
-                                mergeMessage.set(backup.map(
-                                                path -> text("done.merged.backup", Map.of("backup", path.toString())))
-                                        .orElseGet(() -> text("done.merged.new", Map.of())));
-                                mergeState.set(MergeState.DONE);
-                            });
-                        } catch (ProblemException e) {
-                            onMergeFailed(e.problem());
-                        }
-                    });
-                });
-    }
-
-    /** Saves the private CA's certificate, fetching it from the cluster that generated it. */
-    void saveCaCertificate(Path target) {
-        summary.get()
-                .ifPresent(result -> caExport.load(() -> {
-                    UserFileWriter.writeText(target, accessCluster.rootCaCertificate(result.spec()));
-                    return target;
-                }));
-    }
-
-    /** The file that the CA certificate was saved to, or the failure. */
-    ObservableValue<AsyncValue.State<Path>> caExportProperty() {
-        return caExport.stateProperty();
-    }
-
-    private void onMergeFailed(Problem problem) {
-        ProblemText problemText = ProblemText.of(problem, texts);
-        ui.execute(() -> {
-            mergeMessage.set(problemText.toParagraph());
-            mergeState.set(MergeState.FAILED);
-        });
-    }
-
-    private String text(String key, Map<String, String> extra) {
-        Map<String, String> values = new java.util.TreeMap<>(extra);
-        values.put("file", kubeconfigs.defaultFile().toString());
-        values.put("context", summary.get().map(BuildSummary::context).orElse(""));
-        return texts.get(key, values);
-    }
-
-    /** Returns the confirmation text, which describes what will be written. */
-    String mergeQuestion() {
-        return text("done.merge.question", Map.of());
+        access.hide();
     }
 
     String durationText(BuildSummary result) {
@@ -350,18 +222,6 @@ public final class SummaryViewModel implements PageModel {
                         apiNode.map(NodeSpec::name).orElse("")));
     }
 
-    /** Describes the endpoint that kubectl uses with this kubeconfig. */
-    String contextText(BuildSummary result) {
-        Optional<NodeSpec> apiNode = result.spec().apiNode();
-        return texts.get(
-                apiNode.isPresent() ? "done.context.own" : "done.context",
-                Map.of(
-                        "context",
-                        result.context(),
-                        "node",
-                        apiNode.map(NodeSpec::name).orElse("")));
-    }
-
     /** Returns the current time of the clock that runs use. */
     Instant now() {
         return clock.instant();
@@ -375,26 +235,12 @@ public final class SummaryViewModel implements PageModel {
         return summary;
     }
 
-    AdminPasswordViewModel password() {
-        return password;
-    }
-
     /** The current node states. Empty while the page is hidden and before the first response. */
     ObservableValue<Optional<ClusterNodeWatch.State>> liveProperty() {
         return live.stateProperty();
     }
 
-    ObservableValue<MergeState> mergeStateProperty() {
-        return mergeState;
-    }
-
-    /** The result of the merge. Empty until there is one. */
-    StringProperty mergeMessageProperty() {
-        return mergeMessage;
-    }
-
-    /** The path of the cluster's own kubeconfig. */
-    StringProperty kubeconfigPathProperty() {
-        return kubeconfigPath;
+    AccessViewModel access() {
+        return access;
     }
 }

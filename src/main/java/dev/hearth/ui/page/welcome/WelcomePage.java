@@ -21,12 +21,15 @@ import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
+import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.fx.TextMetrics;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.ImportSource;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,9 +44,10 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The Welcome page: a one-sentence description of Hearth and the three ways to start. */
+/** The Welcome page: the saved clusters and drafts, and the ways to start. */
 public final class WelcomePage implements WizardPage {
     /** Maximum width of a cluster name, in pixels. A longer name is shown in a tooltip. */
     private static final double MAX_NAME_WIDTH = 240;
@@ -51,12 +55,17 @@ public final class WelcomePage implements WizardPage {
     private static final double FONT_SIZE = 14;
 
     private final WelcomeViewModel model;
+    private final ForgetClusterViewModel forget;
     private final Texts texts;
     private final InstantSource clock;
     private final VBox recent = new CachingVBox(6);
     private final VBox unreadable = new CachingVBox(8);
     private final VBox problems = new CachingVBox(8);
     private final Button create;
+
+    /** Each updates the texts of one row that contain an age. */
+    private final List<Runnable> ageUpdates = new ArrayList<>();
+
     private final DialogOverlay view;
     private final ChunkedFxWork incrementalBuild = new ChunkedFxWork();
 
@@ -67,11 +76,13 @@ public final class WelcomePage implements WizardPage {
      */
     public WelcomePage(
             WelcomeViewModel model,
+            ForgetClusterViewModel forget,
             boolean practice,
             Texts texts,
             InstantSource clock,
             Function<ImportSource, ModalDialog> dialogs) {
         this.model = model;
+        this.forget = forget;
         this.texts = texts;
         this.clock = clock;
         create = Buttons.of(
@@ -119,6 +130,11 @@ public final class WelcomePage implements WizardPage {
                             incrementalBuild.cancel();
                             view.hide();
                         }));
+        forget.requestProperty()
+                .subscribe((oldValue, newValue) -> newValue.map(request ->
+                                ForgetClusterDialog.of(forget, request.inventory(), name(request.cluster()), texts))
+                        .ifPresentOrElse(view::show, view::hide));
+        PeriodicFxTask.whileShown(view, Duration.ofSeconds(10), () -> ageUpdates.forEach(Runnable::run));
         recent.setId("recent");
         model.recentProperty().addListener((observable, oldValue, newValue) -> show(newValue));
         model.unfinishedBuildsProperty()
@@ -194,6 +210,8 @@ public final class WelcomePage implements WizardPage {
     }
 
     private void show(List<StoredCluster> clusters) {
+        boolean hadFocus = recent.isFocusWithin();
+        ageUpdates.clear();
         double nameWidth = Math.min(
                 MAX_NAME_WIDTH,
                 TextMetrics.maxWidth(clusters.stream().map(this::name).toList(), Fonts.STRONG, FONT_SIZE));
@@ -205,6 +223,9 @@ public final class WelcomePage implements WizardPage {
                         .toList());
         if (clusters.isEmpty()) {
             recent.getChildren().add(Labels.wrapping(texts.get("welcome.open.none"), "h-muted"));
+        }
+        if (hadFocus) {
+            focusFirst();
         }
     }
 
@@ -234,7 +255,8 @@ public final class WelcomePage implements WizardPage {
         String name = name(saved);
         String nodes = nodeCountText(saved);
         Label state = statusLabel(saved);
-        String age = texts.get("welcome.open.saved", Map.of("age", age(saved.savedAt())));
+        Label age = Labels.singleLine("", "h-muted", "h-small");
+        age.setMinWidth(Region.USE_PREF_SIZE);
         HBox row = new HBox(
                 14,
                 (saved.builtAt().isPresent() ? Icon.CLUSTER : Icon.FILE).create("h-accent"),
@@ -242,18 +264,32 @@ public final class WelcomePage implements WizardPage {
                 withFixedWidth(countWidth, Labels.singleLine(nodes, "h-muted")),
                 state,
                 Labels.spacer(),
-                Labels.singleLine(age, "h-muted", "h-small"));
+                age);
         row.setAlignment(Pos.CENTER_LEFT);
         Button button = new Button();
         button.setGraphic(row);
         LazyTooltip.install(
                 button, TextMetrics.maxWidth(List.of(name), Fonts.STRONG, FONT_SIZE) > nameWidth ? name : "");
         button.setId("open-" + (saved.name().isEmpty() ? "unnamed" : saved.name()));
-        button.setAccessibleText(name + ", " + nodes + ", " + state.getText() + ", " + age);
+        Runnable updateAges = () -> {
+            state.setText(statusLabel(saved).getText());
+            age.setText(texts.get("welcome.open.saved", Map.of("age", age(saved.savedAt()))));
+            button.setAccessibleText(String.join(", ", name, nodes, state.getText(), age.getText()));
+        };
+        updateAges.run();
+        ageUpdates.add(updateAges);
         button.setMaxWidth(Double.MAX_VALUE);
         button.getStyleClass().addAll(Styles.FLAT, "h-recent");
         button.setOnAction(event -> model.open(saved));
-        return button;
+        HBox.setHgrow(button, Priority.ALWAYS);
+        Button remove = Buttons.iconOnly(
+                "remove-" + (saved.name().isEmpty() ? "unnamed" : saved.name()),
+                Icon.DELETE,
+                texts.get("forget.button", Map.of("name", name)),
+                () -> forget.request(saved, problem -> model.setBlocker(Optional.of(problem))));
+        HBox line = new HBox(4, button, remove);
+        line.setAlignment(Pos.CENTER_LEFT);
+        return line;
     }
 
     /** Shows the result and age of the last health check. */

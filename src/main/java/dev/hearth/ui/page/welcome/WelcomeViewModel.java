@@ -48,6 +48,7 @@ public final class WelcomeViewModel implements PageModel {
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final ObjectProperty<Optional<ImportSource>> importSource = new SimpleObjectProperty<>(Optional.empty());
     private Consumer<Opening> openHandler = opening -> {};
+    private Runnable savePending = () -> {};
 
     /**
      * Creates the view model.
@@ -77,6 +78,11 @@ public final class WelcomeViewModel implements PageModel {
     }
 
     @Override
+    public boolean isWizardStep() {
+        return false;
+    }
+
+    @Override
     public ObservableValue<List<Problem>> problems() {
         return problems.getReadOnlyProperty();
     }
@@ -88,6 +94,11 @@ public final class WelcomeViewModel implements PageModel {
 
     public void onOpen(Consumer<Opening> handler) {
         openHandler = handler;
+    }
+
+    /** Sets the blocking action that saves the open draft, so that the list includes its latest changes. */
+    public void setPendingSave(Runnable save) {
+        savePending = save;
     }
 
     /**
@@ -155,6 +166,7 @@ public final class WelcomeViewModel implements PageModel {
     public void onEnter() {
         context.background().execute(() -> {
             try {
+                savePending.run();
                 List<StoredCluster> found = clusterStore.list();
                 List<Problem> warnings = clusterStore.loadProblems().stream()
                         .map(WelcomeViewModel::warning)

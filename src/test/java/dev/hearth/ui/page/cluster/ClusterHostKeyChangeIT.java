@@ -51,12 +51,14 @@ class ClusterHostKeyChangeIT {
             ClusterViewModel cluster = fake.createViewModel(0.5);
             maintenance = new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
             ClusterPage page = new ClusterPage(
-                    maintenance,
-                    new ViewModelFactory(fake.adapters()).replicaSuggestions(fake.context(), cluster),
-                    new ViewModelFactory(fake.adapters()).changedHostKey(fake.context()),
+                    new ViewModelFactory(fake.adapters())
+                            .dashboard(
+                                    fake.context(),
+                                    maintenance,
+                                    new ViewModelFactory(fake.adapters()).replicaSuggestions(fake.context(), cluster)),
                     () -> null,
                     new FakeDesktopIntegration(),
-                    (to, field) -> {});
+                    new PlanNavigation(to -> {}, (to, field) -> {}, to -> Optional.empty()));
             Stage stage = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             cluster.onEnter();
             fake.completeDryRun(Map.of("node2/connect", FakeMonitoredCluster.failed("node2/connect", CHANGED)));

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.problem.FieldPath;
@@ -16,10 +19,12 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.StepStatus;
+import dev.hearth.ui.componentgraph.ComponentState;
 import dev.hearth.ui.wizard.PageId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -47,8 +52,7 @@ class ClusterViewModelTest {
         assertFalse(model.refreshingProperty().getValue());
         assertEquals(StepStatus.SATISFIED, status("cluster/vip"));
         assertEquals(fake.now, model.refreshedAtProperty().getValue().orElseThrow());
-        assertEquals(1, fake.healthCheckCount, "a health check follows the dry run");
-        assertEquals(List.of(Duration.ofSeconds(30)), fake.delays);
+        assertEquals(Duration.ofSeconds(30), fake.delays.getLast());
         fake.advanceTime(Duration.ofSeconds(30));
         assertEquals(2, fake.dryRunListeners.size());
         assertEquals(1, fake.planCount, "the next refresh reuses the plan");
@@ -75,7 +79,7 @@ class ClusterViewModelTest {
             ClusterViewModel page = other.createViewModel(random);
             page.onEnter();
             other.completeDryRun(Map.of());
-            assertEquals(List.of(Duration.ofSeconds(random == 0 ? 24 : 36)), other.delays);
+            assertEquals(Duration.ofSeconds(random == 0 ? 24 : 36), other.delays.getLast());
         }
     }
 
@@ -145,21 +149,96 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void savesHealthForClusterList() {
+    void savesHealthForClusterListRegardlessOfDrift() {
         model.onEnter();
-        fake.reportNodes("True", "True", "True");
-        fake.reportNodes("True", "Unknown", "True");
-        assertEquals(List.of(), fake.savedHealthChecks, "nothing is saved before a refresh has finished");
-        fake.reportNodes("True", "True", "True");
-        fake.completeDryRun(Map.of());
         assertEquals(List.of(new LastHealthCheck(fake.now, ClusterHealth.Level.HEALTHY, 3, 3)), fake.savedHealthChecks);
-        fake.advanceTime(Duration.ofSeconds(30));
+        fake.reportNodes("True", "True", "True");
         fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
         assertEquals(
-                new LastHealthCheck(fake.now, ClusterHealth.Level.DEGRADED, 3, 3), fake.savedHealthChecks.getLast());
+                ClusterHealth.Level.HEALTHY, fake.savedHealthChecks.getLast().level());
+        fake.advanceTime(Duration.ofSeconds(1));
         fake.reportNodes("True", "Unknown", "True");
         assertEquals(
                 new LastHealthCheck(fake.now, ClusterHealth.Level.DEGRADED, 2, 3), fake.savedHealthChecks.getLast());
+    }
+
+    private ComponentState cardState(ComponentId id) {
+        return model.components().cardsProperty().getValue().stream()
+                .filter(card -> card.id().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .state();
+    }
+
+    private void reportKubeVip(Problem... found) {
+        fake.components = List.of(
+                new ComponentInfo(ComponentId.K3S, "", List.of(), List.of()),
+                new ComponentInfo(ComponentId.KUBE_VIP, "", List.of(), List.of()));
+        fake.health = new ClusterHealth(
+                true,
+                new Quorum(3),
+                3,
+                Set.of(),
+                true,
+                Map.of(),
+                Map.of(),
+                List.of(
+                        ComponentHealth.of(ComponentId.K3S, "", LocalizableMessage.EMPTY, List.of()),
+                        ComponentHealth.of(ComponentId.KUBE_VIP, "", LocalizableMessage.EMPTY, List.of(found))));
+    }
+
+    @Test
+    void showsHealthEvenIfNoPlanCanBeCreated() {
+        fake.failure = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        reportKubeVip();
+        model.onEnter();
+        assertEquals(ComponentState.HEALTHY, cardState(ComponentId.KUBE_VIP));
+    }
+
+    @Test
+    void pollsHealthWhileDryRunIsStillRunning() {
+        reportKubeVip();
+        model.onEnter();
+        reportKubeVip(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertTrue(model.refreshingProperty().getValue());
+        assertEquals(ComponentState.DOWN, cardState(ComponentId.KUBE_VIP));
+        assertEquals(ComponentState.HEALTHY, cardState(ComponentId.K3S));
+        assertEquals(
+                ComponentId.KUBE_VIP, model.components().selectedIdProperty().getValue());
+        assertEquals(fake.now, model.healthCheckedAtProperty().getValue().orElseThrow());
+    }
+
+    @Test
+    void showsUnknownAndKeepsPollingWhenHealthCheckFails() {
+        reportKubeVip();
+        model.onEnter();
+        fake.healthFailure =
+                Optional.of(Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig")));
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertEquals(ComponentState.UNKNOWN, cardState(ComponentId.K3S));
+        assertEquals(List.of(ProblemCode.KUBECONFIG_UNREADABLE), problems());
+        fake.healthFailure = Optional.empty();
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertEquals(ComponentState.HEALTHY, cardState(ComponentId.K3S));
+    }
+
+    @Test
+    void healthPollsDoNotRetryRejectedPassword() {
+        model.onEnter();
+        fake.completeDryRun(Map.of());
+        model.refreshManually();
+        fake.completeDryRun(Map.of());
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertEquals(List.of(false, true, false), fake.hosts.attendedCalls);
+
+        model.setDialogOpen(true);
+        int checks = fake.healthCheckCount;
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertEquals(checks, fake.healthCheckCount);
+        model.setDialogOpen(false);
+        fake.advanceTime(HealthMonitor.INTERVAL);
+        assertEquals(checks + 1, fake.healthCheckCount);
     }
 
     @Test
@@ -327,7 +406,7 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void olderHealthResultDoesNotReplaceNewerOne() {
+    void checksAgainIfNodeFailsDuringHealthCheck() {
         model.onEnter();
         fake.reportNodes("True", "True", "True");
         fake.duringNextHealthCheck = () -> {
@@ -335,7 +414,7 @@ class ClusterViewModelTest {
             fake.reportNodes("True", "True", "Unknown");
         };
         fake.completeDryRun(Map.of());
-        assertEquals(2, fake.healthCheckCount);
+        assertEquals(3, fake.healthCheckCount);
         assertFalse(model.healthProperty().getValue().orElseThrow().ingressReachable());
     }
 }

@@ -34,6 +34,7 @@ import dev.hearth.domain.cluster.LocalVolume;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepEvidence;
@@ -94,7 +95,7 @@ final class FakeMonitoredCluster {
     final List<RunEvent.CancelMode> cancels = new ArrayList<>();
     final List<Consumer<NodeWatch.Snapshot>> watchers = new ArrayList<>();
     final List<Duration> delays = new ArrayList<>();
-    final List<Runnable> scheduled = new ArrayList<>();
+    final List<Scheduled> scheduled = new ArrayList<>();
     /** The maintenance operations that were called, with their arguments. */
     final List<String> calls = new ArrayList<>();
     /** The health checks saved for the cluster list. */
@@ -107,6 +108,11 @@ final class FakeMonitoredCluster {
 
     Optional<Problem> failure = Optional.empty();
     ClusterHealth health;
+    Optional<Problem> healthFailure = Optional.empty();
+
+    /** The components that are known before a plan has been created. */
+    List<ComponentInfo> components = List.of();
+
     EtcdSnapshotListing snapshots = new EtcdSnapshotListing(List.of(), Map.of());
     /** The local volumes reported for every node. */
     List<LocalVolume> volumes = List.of();
@@ -121,6 +127,8 @@ final class FakeMonitoredCluster {
 
     Instant now = ScriptedRun.START;
     private long seq;
+
+    record Scheduled(Instant due, Runnable task) {}
 
     FakeMonitoredCluster(int servers) {
         this(servers, null);
@@ -157,8 +165,9 @@ final class FakeMonitoredCluster {
                         context(),
                         (wait, task) -> {
                             delays.add(wait);
-                            scheduled.add(task);
-                            return () -> scheduled.remove(task);
+                            Scheduled entry = new Scheduled(now.plus(wait), task);
+                            scheduled.add(entry);
+                            return () -> scheduled.remove(entry);
                         },
                         () -> random);
     }
@@ -229,8 +238,16 @@ final class FakeMonitoredCluster {
                     public CheckHealth checkHealth() {
                         return new CheckHealth(ports, adapters.clusters()) {
                             @Override
-                            public ClusterHealth check(ClusterSpec spec) {
+                            public List<ComponentInfo> components(ClusterSpec spec) {
+                                return components;
+                            }
+
+                            @Override
+                            public ClusterHealth check(ClusterSpec spec) throws ProblemException {
                                 healthCheckCount++;
+                                if (healthFailure.isPresent()) {
+                                    throw healthFailure.get().asException();
+                                }
                                 ClusterHealth result = health;
                                 Runnable hook = duringNextHealthCheck;
                                 duringNextHealthCheck = () -> {};
@@ -467,12 +484,13 @@ final class FakeMonitoredCluster {
         watchers.getLast().accept(new NodeWatch.Snapshot(List.of(), Optional.of(problem)));
     }
 
-    /** Advances the clock and runs all scheduled tasks. */
+    /** Advances the clock and runs the tasks that are then due. */
     void advanceTime(Duration time) {
         now = now.plus(time);
-        List<Runnable> due = List.copyOf(scheduled);
-        scheduled.clear();
-        due.forEach(Runnable::run);
+        List<Scheduled> due =
+                scheduled.stream().filter(entry -> !entry.due().isAfter(now)).toList();
+        scheduled.removeAll(due);
+        due.forEach(entry -> entry.task().run());
     }
 
     int ordinal(String id) {

@@ -29,6 +29,7 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.access.WebUiLinks;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -110,8 +110,8 @@ class SummaryPageIT {
             Stage shown = Screenshots.show(
                     Theme.LIGHT, (Parent) new SummaryPage(model, new FakeDesktopIntegration()).view(), 1035, 690);
             model.onEnter();
-            model.requestMerge();
-            model.merge();
+            model.access().requestMerge();
+            model.access().merge();
             return shown;
         });
         Fx.await("the reason for the failure is shown", () -> stage.getScene().lookup("#done-merged") != null);

@@ -16,10 +16,10 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.NodeWatch;
+import dev.hearth.ui.access.AccessViewModel.MergeState;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.page.run.ScriptedRun;
-import dev.hearth.ui.page.summary.SummaryViewModel.MergeState;
 import dev.hearth.ui.window.ViewModelFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class SummaryViewModelTest {
         SummaryViewModel model = open(new ScriptedRun(3).runToSuccess());
         BuildSummary summary = model.summaryProperty().get().orElseThrow();
         assertTrue(summary.ready());
-        assertEquals("https://192.168.5.200:6443", summary.server());
+
         assertEquals(
                 "192.168.5.200 pong from node1",
                 summary.observationOf(VerificationItem.API)
@@ -262,21 +262,23 @@ class SummaryViewModelTest {
     void mergeRequiresConfirmationAndKeepsBackup() {
         SummaryViewModel model = open(new ScriptedRun(3).runToSuccess());
         model.onEnter();
-        assertEquals(MergeState.OFFERED, model.mergeStateProperty().getValue());
-        model.merge();
+        assertEquals(MergeState.OFFERED, model.access().mergeStateProperty().getValue());
+        model.access().merge();
         assertEquals(List.of(), fake.merged, "nothing is written before the user confirms");
-        model.requestMerge();
-        assertTrue(model.mergeQuestion().contains("/home/me/.kube/config"), model.mergeQuestion());
-        model.cancelMerge();
-        assertEquals(MergeState.OFFERED, model.mergeStateProperty().getValue());
-        model.requestMerge();
-        fake.addToDefaultKubeconfig("other");
-        model.merge();
-        assertEquals(List.of("homelab"), fake.merged);
-        assertEquals(MergeState.DONE, model.mergeStateProperty().getValue());
+        model.access().requestMerge();
         assertTrue(
-                model.mergeMessageProperty().get().contains("config.before-hearth"),
-                model.mergeMessageProperty().get());
+                model.access().mergeQuestion().contains("/home/me/.kube/config"),
+                model.access().mergeQuestion());
+        model.access().cancelMerge();
+        assertEquals(MergeState.OFFERED, model.access().mergeStateProperty().getValue());
+        model.access().requestMerge();
+        fake.addToDefaultKubeconfig("other");
+        model.access().merge();
+        assertEquals(List.of("homelab"), fake.merged);
+        assertEquals(MergeState.DONE, model.access().mergeStateProperty().getValue());
+        assertTrue(
+                model.access().mergeMessageProperty().getValue().contains("config.before-hearth"),
+                model.access().mergeMessageProperty().getValue());
     }
 
     @Test
@@ -284,26 +286,26 @@ class SummaryViewModelTest {
         fake.addToDefaultKubeconfig("homelab");
         SummaryViewModel model = open(new ScriptedRun(3).runToSuccess());
         model.onEnter();
-        assertEquals(MergeState.DONE, model.mergeStateProperty().getValue());
+        assertEquals(MergeState.DONE, model.access().mergeStateProperty().getValue());
     }
 
     @Test
     void showsReasonForFailedMerge() {
         SummaryViewModel model = open(new ScriptedRun(3).runToSuccess());
         model.onEnter();
-        model.requestMerge();
+        model.access().requestMerge();
         fake.failure = Optional.of(
                 Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "/home/me/.kube/config")));
-        model.merge();
-        assertEquals(MergeState.FAILED, model.mergeStateProperty().getValue());
+        model.access().merge();
+        assertEquals(MergeState.FAILED, model.access().mergeStateProperty().getValue());
         assertTrue(
-                model.mergeMessageProperty().get().contains("/home/me/.kube/config"),
-                model.mergeMessageProperty().get());
+                model.access().mergeMessageProperty().getValue().contains("/home/me/.kube/config"),
+                model.access().mergeMessageProperty().getValue());
         model.onLeave();
         model.onEnter();
         assertEquals(
                 MergeState.OFFERED,
-                model.mergeStateProperty().getValue(),
+                model.access().mergeStateProperty().getValue(),
                 "the merge is offered again, because the cause may have been fixed");
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.secret.Secret;

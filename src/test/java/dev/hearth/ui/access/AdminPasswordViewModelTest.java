@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,7 +7,7 @@ import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.provision.argocd.PasswordFile;
-import dev.hearth.ui.page.summary.AdminPasswordViewModel.Phase;
+import dev.hearth.ui.access.AdminPasswordViewModel.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

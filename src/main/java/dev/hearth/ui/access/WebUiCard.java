@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.i18n.Texts;
@@ -14,13 +15,18 @@ import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists the reachable web UIs and what a browser needs for them: DNS records and trust in the private CA. */
+/** Lists the web UIs and what a browser needs for them: DNS records and trust in the private CA. */
 final class WebUiCard extends CachingVBox {
-    WebUiCard(BuildSummary summary, PlatformSpec platform, SummaryViewModel model, DesktopIntegration desktop) {
+    WebUiCard(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            WebUiLinks webUis,
+            AccessViewModel model,
+            DesktopIntegration desktop) {
         Texts texts = model.texts();
         Card card = new Card(Icon.LINK, texts.get("done.pages"));
         card.setSpacing(9);
-        for (WebUiLinks.Link link : summary.webUis().links()) {
+        for (WebUiLinks.Link link : webUis.links()) {
             String title = texts.get("done.link." + link.key(), Map.of("name", link.name()));
             card.getChildren()
                     .add(new CopyableLine("done-link-" + link.id(), link.url(), texts)
@@ -29,16 +35,15 @@ final class WebUiCard extends CachingVBox {
                                     texts.get("done.open", Map.of("name", title)),
                                     () -> desktop.browse(link.url())));
         }
-        Ipv4 address = summary.spec().addresses().traefik();
+        Ipv4 address = spec.addresses().traefik();
         IconText dnsHint = new IconText(
                 Icon.INFO,
                 "h-accent",
                 WebUiLinks.dnsInstructions(platform, address, System.getProperty("os.name"), texts),
                 "h-small");
         dnsHint.setId("done-names");
-        card.getChildren()
-                .addAll(dnsHint, new CopyableLine("done-hosts", summary.webUis().hostsFileLine(address), texts));
-        if (summary.webUis().privateCa()) {
+        card.getChildren().addAll(dnsHint, new CopyableLine("done-hosts", webUis.hostsFileLine(address), texts));
+        if (webUis.privateCa()) {
             card.getChildren()
                     .addAll(
                             new IconText(Icon.CERTIFICATE, "h-accent", texts.get("done.authority"), "h-small"),
@@ -48,8 +53,7 @@ final class WebUiCard extends CachingVBox {
                                             Icon.SAVE,
                                             texts.get("done.authority.save"),
                                             () -> desktop.chooseSaveFile(
-                                                            texts.get("done.authority.title"),
-                                                            summary.spec().name() + "-ca.crt")
+                                                            texts.get("done.authority.title"), spec.name() + "-ca.crt")
                                                     .ifPresent(model::saveCaCertificate)),
                                     texts.get("help.done-authority-save")),
                             new AsyncStatusRows("done-authority-saved", texts.get("done.authority.saving"), texts)

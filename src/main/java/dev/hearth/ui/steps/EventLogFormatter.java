@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.run;
+package dev.hearth.ui.steps;
 
 import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Formats each run event as a log line. Probes, polls and progress updates produce none. */
-final class EventLogFormatter {
+public final class EventLogFormatter {
     private final PlanLabels labels;
 
-    EventLogFormatter(PlanLabels labels) {
+    public EventLogFormatter(PlanLabels labels) {
         this.labels = labels;
     }
 
-    Optional<LogLine> format(JournalEntry entry, Plan plan) {
+    public Optional<LogLine> format(JournalEntry entry, Plan plan) {
         LogLevel level = entry.event() instanceof RunEvent.StepFailed || entry.event() instanceof RunEvent.RunProblem
                 ? LogLevel.PROBLEM
                 : LogLevel.EVENT;
@@ -32,6 +32,14 @@ final class EventLogFormatter {
                         : new LogLine(entry.at(), "", "", level, text))
                 .map(line -> line.withText(
                         text(entry.event(), line.step(), labels::evidence).orElse("")));
+    }
+
+    /** Formats an event of an earlier run, whose plan is no longer available. */
+    public Optional<String> formatRecorded(RunEvent event) {
+        return text(
+                event,
+                event instanceof RunEvent.StepEvent stepEvent ? stepEvent.step().value() : "",
+                labels::evidence);
     }
 
     /**

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
 import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.domain.problem.Problem;

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
+import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.network.Ipv4;
-import dev.hearth.domain.platform.ExternalServiceSpec;
+import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunState;
@@ -17,12 +18,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The web UIs that responded during the run.
+ * The links to a cluster's web UIs.
  *
  * @param privateCa whether the certificate comes from a private CA, which browsers must be configured to trust
  */
-record WebUiLinks(List<Link> links, boolean privateCa) {
-    WebUiLinks {
+public record WebUiLinks(List<Link> links, boolean privateCa) {
+    public WebUiLinks {
         links = List.copyOf(links);
     }
 
@@ -31,30 +32,44 @@ record WebUiLinks(List<Link> links, boolean privateCa) {
      *
      * @param key identifies its title, {@code done.link.<key>}, which may include {@code name}
      */
-    record Link(String key, String name, String url) {
+    public record Link(String key, String name, String url) {
         /** Returns the ID used for controls. */
         String id() {
             return name.isEmpty() ? key : key + "-" + name;
         }
     }
 
-    static WebUiLinks of(ClusterSpec spec, RunState run) {
+    /** Returns the web UIs of the plan, whether or not they respond. */
+    static WebUiLinks planned(PlatformSpec platform, ProvideClusterAccess access) {
+        List<Link> links = new ArrayList<>();
+        links.add(new Link("argo-cd", "", access.argoCdUrl(platform)));
+        links.add(new Link("traefik", "", access.traefikDashboardUrl(platform)));
+        links.addAll(serviceLinks(platform));
+        return new WebUiLinks(links, platform.certificates() instanceof CertificateSource.PrivateCa);
+    }
+
+    private static List<Link> serviceLinks(PlatformSpec platform) {
+        return platform.services().stream()
+                .map(service -> new Link("service", service.name(), "https://" + platform.host(service.name()) + "/"))
+                .toList();
+    }
+
+    /** Returns the web UIs that responded during the run. */
+    public static WebUiLinks of(ClusterSpec spec, RunState run) {
         List<Link> links = new ArrayList<>();
         verifiedUrl(run, WellKnownStepIds.ARGO_CD_UI).ifPresent(url -> links.add(new Link("argo-cd", "", url)));
         verifiedUrl(run, WellKnownStepIds.HTTPS)
                 .ifPresent(url -> links.add(new Link("traefik", "", url + "dashboard/")));
         PlatformSpec platform = spec.platform();
         if (platform != null && verifiedUrl(run, WellKnownStepIds.ROUTES).isPresent()) {
-            for (ExternalServiceSpec service : platform.services()) {
-                links.add(new Link("service", service.name(), "https://" + platform.host(service.name()) + "/"));
-            }
+            links.addAll(serviceLinks(platform));
         }
         return new WebUiLinks(
                 links, verifiedUrl(run, WellKnownStepIds.PRIVATE_CA).isPresent());
     }
 
     /** Returns the host names as a hosts file line, for users without DNS records for them. */
-    String hostsFileLine(Ipv4 address) {
+    public String hostsFileLine(Ipv4 address) {
         return address + " "
                 + links.stream()
                         .map(link -> URI.create(link.url()).getHost())
@@ -67,7 +82,7 @@ record WebUiLinks(List<Link> links, boolean privateCa) {
      *
      * @param os the value of the os.name property
      */
-    static String dnsInstructions(PlatformSpec platform, Ipv4 address, String os, Texts texts) {
+    public static String dnsInstructions(PlatformSpec platform, Ipv4 address, String os, Texts texts) {
         return texts.get(
                 platform.usesHomeDomain() ? "done.names.home" : "done.names",
                 Map.of(

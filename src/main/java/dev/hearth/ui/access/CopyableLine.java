@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.access;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
@@ -16,7 +16,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /** A line of text, such as a command or a URL, with a copy button. */
-final class CopyableLine extends CachingVBox {
+public final class CopyableLine extends CachingVBox {
     private final HBox row = new HBox(4);
     private final Label line;
 
@@ -25,7 +25,7 @@ final class CopyableLine extends CachingVBox {
      *
      * @param id the label's ID; the button's ID has the suffix {@code -copy}
      */
-    CopyableLine(String id, String text, Texts texts) {
+    public CopyableLine(String id, String text, Texts texts) {
         line = Labels.wrapping(text, "h-mono", "h-small");
         line.setId(id);
         line.setMinWidth(0);

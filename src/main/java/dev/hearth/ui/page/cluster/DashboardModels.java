@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.ui.access.AccessViewModel;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+
+/**
+ * The view models of the dashboard.
+ *
+ * @param keys handles changed SSH host keys
+ */
+public record DashboardModels(
+        MaintenanceViewModel maintenance,
+        ReplicaSuggestionsViewModel replicas,
+        AccessViewModel access,
+        RunHistoryViewModel history,
+        ChangedHostKeyAction keys) {}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.ui.fx.Icon;
+import java.util.Locale;
+
+/** The sections of the dashboard, in the order of its navigation. */
+enum DashboardSection {
+    OVERVIEW(Icon.CLUSTER),
+    NODES(Icon.NODES),
+    NETWORK(Icon.NETWORK),
+    ACCESS(Icon.KEY),
+    BACKUPS(Icon.RECOVERY_KIT),
+    HISTORY(Icon.STALE),
+    SETTINGS(Icon.PREFERENCES);
+
+    private final Icon icon;
+
+    DashboardSection(Icon icon) {
+        this.icon = icon;
+    }
+
+    Icon icon() {
+        return icon;
+    }
+
+    /** Returns the id used in text keys ({@code dashboard.section.<id>}) and control ids. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

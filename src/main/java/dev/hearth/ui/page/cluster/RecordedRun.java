@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An earlier run, as the cluster's journal recorded it.
+ *
+ * @param entries the run's entries, starting with its RunStarted event
+ */
+record RecordedRun(OperationType operation, List<JournalEntry> entries) {
+    /** The journal does not name a run's operation, so it is recognized by a step. The first match applies. */
+    private static final List<Map.Entry<String, OperationType>> IDENTIFYING_STEPS = List.of(
+            Map.entry("find-snapshot", OperationType.RESTORE),
+            Map.entry("failover", OperationType.DRILL),
+            Map.entry("plan-file", OperationType.REMOVAL),
+            Map.entry("uninstall", OperationType.UNINSTALL),
+            Map.entry("versions", OperationType.UPGRADE),
+            Map.entry("snapshot", OperationType.SNAPSHOT));
+
+    RecordedRun {
+        entries = List.copyOf(entries);
+    }
+
+    /**
+     * Splits a journal into its runs, newest first. A run of the build plan is a build until one has succeeded. After
+     * that it adds a node if it has more nodes than the cluster had, and is otherwise a repair.
+     */
+    static List<RecordedRun> listOf(List<JournalEntry> journal) {
+        List<RecordedRun> runs = new ArrayList<>();
+        long builtNodes = 0;
+        for (List<JournalEntry> entries : split(journal)) {
+            List<String> steps = ((RunEvent.RunStarted) entries.getFirst().event())
+                    .steps().stream()
+                            .map(step -> step.value().substring(step.value().lastIndexOf('/') + 1))
+                            .toList();
+            long nodes = steps.stream().filter(WellKnownStepIds.CONNECT::equals).count();
+            OperationType operation = IDENTIFYING_STEPS.stream()
+                    .filter(entry -> steps.contains(entry.getKey()))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(
+                            builtNodes == 0
+                                    ? OperationType.BUILD
+                                    : nodes > builtNodes ? OperationType.GROWTH : OperationType.REPAIR);
+            RecordedRun run = new RecordedRun(operation, entries);
+            runs.addFirst(run);
+            if (run.end().filter(end -> end.outcome() == RunEvent.Outcome.READY).isPresent()) {
+                builtNodes = switch (operation) {
+                    case UNINSTALL -> 0;
+                    case REMOVAL -> Math.max(1, builtNodes - 1);
+                    default -> operation.appliesClusterPlan() ? nodes : builtNodes;
+                };
+            }
+        }
+        return runs;
+    }
+
+    private static List<List<JournalEntry>> split(List<JournalEntry> journal) {
+        List<List<JournalEntry>> runs = new ArrayList<>();
+        for (JournalEntry entry : journal) {
+            if (entry.event() instanceof RunEvent.RunStarted) {
+                runs.add(new ArrayList<>());
+            }
+            if (!runs.isEmpty()) {
+                runs.getLast().add(entry);
+            }
+        }
+        return runs;
+    }
+
+    Instant startedAt() {
+        return entries.getFirst().at();
+    }
+
+    /** Returns how the run ended, or empty if it was interrupted or is still running. */
+    Optional<RunEvent.RunEnded> end() {
+        return entries.getLast().event() instanceof RunEvent.RunEnded ended ? Optional.of(ended) : Optional.empty();
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.application.run.RunPreparedPlan;
+import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.steps.EventLogFormatter;
+import dev.hearth.ui.wizard.AsyncValue;
+import dev.hearth.ui.wizard.PageContext;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.stream.Collectors;
+import javafx.beans.value.ObservableValue;
+
+/** Loads the earlier runs of the open cluster from its journal. Used only on the FX thread. */
+public final class RunHistoryViewModel {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
+
+    private final PageContext context;
+    private final RunPreparedPlan runPlan;
+    private final AsyncValue<List<RecordedRun>> runs;
+
+    public RunHistoryViewModel(PageContext context, RunPreparedPlan runPlan) {
+        this.context = context;
+        this.runPlan = runPlan;
+        this.runs = new AsyncValue<>(context.background(), context.ui());
+    }
+
+    void load() {
+        String cluster = context.draft().get().name();
+        runs.load(() -> RecordedRun.listOf(runPlan.history(cluster)));
+    }
+
+    /** The runs, newest first. */
+    ObservableValue<AsyncValue.State<List<RecordedRun>>> runsProperty() {
+        return runs.stateProperty();
+    }
+
+    /** Returns the run's log, with one line for each action and result. */
+    String log(RecordedRun run) {
+        EventLogFormatter formatter = new EventLogFormatter(new PlanLabels(context.texts()));
+        return run.entries().stream()
+                .flatMap(entry ->
+                        formatter
+                                .formatRecorded(entry.event())
+                                .map(text -> TIME.format(entry.at()) + "  " + text)
+                                .stream())
+                .collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import atlantafx.base.theme.Styles;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.Lan;
+import dev.hearth.domain.platform.RecoveryKitSpec;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.access.AccessCards;
+import dev.hearth.ui.access.AccessViewModel;
+import dev.hearth.ui.access.CopyableLine;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.members.MembersCard;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+
+/** Creates the cards of the sections that are a plain column of cards. To extend a section, add a card to its list. */
+final class SectionCards {
+    private static final List<PageId> PLAN_PAGES =
+            List.of(PageId.NETWORK, PageId.NODES, PageId.CERTIFICATES, PageId.GIT, PageId.RECOVERY);
+
+    private final ClusterViewModel cluster;
+    private final AccessViewModel access;
+    private final AccessCards accessCards;
+    private final MaintenanceControls controls;
+    private final PlanNavigation navigation;
+    private final Texts texts;
+
+    SectionCards(DashboardModels models, DesktopIntegration desktop, PlanNavigation navigation) {
+        this.cluster = models.maintenance().cluster();
+        this.access = models.access();
+        this.accessCards = new AccessCards(access, desktop);
+        this.controls = new MaintenanceControls(models.maintenance());
+        this.navigation = navigation;
+        this.texts = cluster.texts();
+    }
+
+    List<Node> nodes() {
+        MembersCard members = new MembersCard("cluster", List.of(), cluster.liveProperty(), texts);
+        members.sceneProperty().subscribe((oldScene, newScene) -> {
+            if (newScene == null) {
+                members.dispose();
+            }
+        });
+        return List.of(
+                members,
+                card(
+                        Icon.SHIELD,
+                        "dashboard.nodes",
+                        List.of(note(texts.get("dashboard.nodes.text"))),
+                        controls.button(OperationType.REMOVAL),
+                        controls.button(OperationType.DRILL)));
+    }
+
+    List<Node> network(ClusterSpec spec) {
+        AddressPlan addresses = spec.addresses();
+        List<Node> clusterRows = new ArrayList<>();
+        clusterRows.add(fact(spec.apiNode().isPresent() ? "api" : "vip", addresses.vip()));
+        if (spec.platform() != null) {
+            clusterRows.add(fact("ingress", addresses.traefik()));
+            clusterRows.add(fact("pool", addresses.pool()));
+        }
+        spec.nodes().forEach(node -> clusterRows.add(row(node.name(), address(node.address()))));
+        Lan lan = addresses.lan();
+        List<Node> lanRows = new ArrayList<>(List.of(fact("subnet", lan.subnet())));
+        Optional.ofNullable(lan.gateway()).ifPresent(gateway -> lanRows.add(fact("gateway", gateway)));
+        if (!lan.dnsServers().isEmpty()) {
+            lanRows.add(
+                    fact("dns", lan.dnsServers().stream().map(Ipv4::toString).collect(Collectors.joining(", "))));
+        }
+        return List.of(
+                card(Icon.CLUSTER, "dashboard.network.cluster", clusterRows),
+                card(
+                        Icon.NETWORK,
+                        "dashboard.network.lan",
+                        lanRows,
+                        pageButton(PageId.NETWORK, "dashboard.network.edit")));
+    }
+
+    List<Node> access(ClusterSpec spec) {
+        access.setCluster(Optional.of(spec));
+        List<Node> cards = accessCards.create(spec, access.plannedWebUis());
+        access.load();
+        return cards;
+    }
+
+    List<Node> backups(ClusterSpec spec) {
+        List<Node> cards = new ArrayList<>();
+        cards.add(card(
+                Icon.SNAPSHOT,
+                "dashboard.snapshots",
+                List.of(note(texts.get("dashboard.snapshots.text"))),
+                controls.button(OperationType.SNAPSHOT)));
+        Optional.ofNullable(spec.platform()).ifPresent(platform -> cards.add(recoveryKit(platform.recovery())));
+        return cards;
+    }
+
+    private Node recoveryKit(RecoveryKitSpec kit) {
+        List<Node> rows = new ArrayList<>(List.of(
+                note(texts.get("dashboard.kit.text")), new CopyableLine("dashboard-kit-file", kit.file(), texts)));
+        Optional.ofNullable(kit.backupLocation())
+                .ifPresent(location -> rows.add(row(texts.get("dashboard.kit.copy"), Labels.wrapping(location))));
+        kit.findPendingAction().ifPresent(problem -> rows.add(new ProblemRow(problem, texts)));
+        return card(
+                Icon.RECOVERY_KIT,
+                "page.recovery.title",
+                rows,
+                controls.button(OperationType.KIT_CHECK),
+                controls.button(OperationType.SEALING_KEY));
+    }
+
+    List<Node> settings() {
+        List<Node> rows = new ArrayList<>(List.of(note(texts.get("dashboard.plan.text"))));
+        for (PageId page : PLAN_PAGES) {
+            navigation.summaries().apply(page).ifPresent(summary -> {
+                String title = texts.get("page." + page.id() + ".title");
+                Button edit = pageButton(page, "dashboard.plan.edit");
+                edit.setAccessibleText(edit.getText() + ": " + title);
+                edit.getStyleClass().add(Styles.SMALL);
+                rows.add(row(title, Labels.wrapping(summary, "h-muted"), Labels.spacer(), edit));
+            });
+        }
+        return List.of(card(
+                Icon.FILE,
+                "dashboard.plan",
+                rows,
+                pageButton(PageId.REVIEW, "dashboard.plan.review"),
+                pageButton(PageId.DONE, "dashboard.plan.summary")));
+    }
+
+    private Button pageButton(PageId page, String textKey) {
+        Button button = Buttons.of(
+                "open-page-" + page.id(),
+                Icon.NEXT,
+                texts.get(textKey),
+                () -> navigation.toPage().accept(page));
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        return button;
+    }
+
+    private Node card(Icon icon, String titleKey, List<Node> rows, Button... buttons) {
+        Card card = new Card(icon, texts.get(titleKey), rows.toArray(Node[]::new));
+        card.setSpacing(9);
+        if (buttons.length > 0) {
+            card.getChildren().add(new FlowPane(8, 8, buttons));
+        }
+        return card;
+    }
+
+    private Node fact(String id, Object value) {
+        return row(texts.get("dashboard.network." + id), address(value));
+    }
+
+    private static Node address(Object value) {
+        return Labels.wrapping(value.toString(), "h-mono");
+    }
+
+    private static Node row(String name, Node... values) {
+        HBox row = new HBox(12, Labels.wrapping(name, "dashboard-fact-name"));
+        row.getChildren().addAll(values);
+        row.setAlignment(Pos.CENTER_LEFT);
+        return row;
+    }
+
+    private static Node note(String text) {
+        return Labels.wrapping(text, "h-muted");
+    }
+}

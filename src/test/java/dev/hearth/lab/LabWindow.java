@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.sun.javafx.scene.NodeHelper;
+import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.bootstrap.RealAdapters;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.page.review.ReviewViewModel;
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.WizardTour;
+import dev.hearth.ui.window.WizardSession;
+import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import javafx.scene.AccessibleAction;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.input.KeyCode;
+
+/** Hearth's main window with the real adapters, operated by keyboard. Use it only on the lab's workstation. */
+final class LabWindow implements AutoCloseable {
+    private static final Path SCREENSHOTS = Path.of("target", "lab");
+
+    private final AppFixture app;
+    private final WizardTour tour;
+
+    /**
+     * Opens the window.
+     *
+     * @param home holds Hearth's folders, in the same layout as for {@link HearthCli}
+     */
+    LabWindow(Path home) {
+        AppFolders folders = new AppFolders(
+                home.resolve("config/hearth"),
+                home.resolve("data/hearth"),
+                home.resolve("cache/hearth"),
+                home.resolve("state/hearth"));
+        app = AppFixture.withRealTime(new RealAdapters(folders, Map.of(), home), Texts.forLocale(Locale.ENGLISH));
+        tour = new WizardTour(app);
+    }
+
+    KeyboardDriver keys() {
+        return app.keyboard;
+    }
+
+    WizardTour tour() {
+        return tour;
+    }
+
+    WizardSession session() {
+        return app.window().session();
+    }
+
+    Scene scene() {
+        return app.scene();
+    }
+
+    /** Opens a cluster from the Welcome page. */
+    void openDashboard(String cluster) {
+        await("the cluster list", () -> isVisible("open-" + cluster));
+        press("open-" + cluster);
+        await("the dashboard", () -> currentPage() == PageId.CLUSTER);
+    }
+
+    void press(String id) {
+        Screenshots.settle(app.stage());
+        keys().tabTo(id).press(KeyCode.ENTER);
+    }
+
+    /** Moves the focus to a field, after expanding its section if that is collapsed. */
+    KeyboardDriver tabToField(String id, String sectionToggle) {
+        if (!isVisible(id)) {
+            keys().tabTo(sectionToggle).press(KeyCode.SPACE);
+            Screenshots.settle(app.stage());
+        }
+        return keys().tabTo(id);
+    }
+
+    void trustHostKeys() {
+        await("the host key dialog", () -> exists("host-key-dialog"));
+        press("host-key-trust");
+    }
+
+    /** Presses Next and waits for the page. It trusts the host keys that the page's checks ask about. */
+    void advanceTo(PageId page) {
+        press("next");
+        await("the page " + page, () -> {
+            if (exists("host-key-dialog")) {
+                press("host-key-trust");
+            }
+            List<Problem> blockers = Fx.get(() -> currentPage() == page
+                    ? List.of()
+                    : session().wizard().visibleProblems().stream()
+                            .filter(Problem::isBlocking)
+                            .toList());
+            assertEquals(List.of(), blockers, "problems before the page " + page);
+            return currentPage() == page;
+        });
+        Screenshots.settle(app.stage());
+    }
+
+    /** Continues from the page before Review, builds the cluster, and ends on the dashboard. */
+    void buildCluster() {
+        advanceTo(PageId.REVIEW);
+        await(
+                "the dry run",
+                () -> Fx.get(() -> session().review().stateProperty().get().phase() == ReviewViewModel.Phase.FINISHED));
+        screenshot("review");
+        advanceTo(PageId.RUN);
+        awaitRun();
+        screenshot("build");
+        advanceTo(PageId.DONE);
+        await("the verification summary", () -> exists("done-proved"));
+        String summary = text("done-proved");
+        assertEquals(summary.replaceAll(".* ", ""), summary.replaceAll(" .*", ""), summary);
+        advanceTo(PageId.CLUSTER);
+    }
+
+    /** Waits for an operation that was started from the dashboard, then returns there. */
+    void finishOperation() {
+        await("the run to start", () -> currentPage() == PageId.RUN);
+        awaitRun();
+        advanceTo(PageId.CLUSTER);
+    }
+
+    private void awaitRun() {
+        await(
+                "the run to end",
+                () -> Fx.get(() -> session().wizard().currentPage().mayGoBack().getValue()));
+        Screenshots.settle(app.stage());
+        List<Problem> problems =
+                Fx.get(() -> session().wizard().currentPage().problems().getValue());
+        if (!problems.isEmpty() || isVisible("run-notice")) {
+            screenshot("failed");
+            throw new AssertionError("The run failed: " + problems + " " + text("run-notice"));
+        }
+    }
+
+    /** Waits until the dashboard reports a healthy cluster with this etcd summary. */
+    void assertHealthy(String quorumText) {
+        await(
+                "a healthy cluster with " + quorumText,
+                () -> text("cluster-headline").endsWith("Healthy")
+                        && text("cluster-health").contains(quorumText));
+    }
+
+    /**
+     * Returns the state that a component's card shows, such as {@code Healthy}, or an empty string if there is no card
+     * yet.
+     */
+    String cardState(String component) {
+        String text = cardText(component);
+        return text.isEmpty() ? "" : text.split(", ", -1)[1];
+    }
+
+    /** Returns everything on a component's card, as a screen reader would read it. */
+    String cardText(String component) {
+        return Fx.get(() -> Optional.ofNullable(scene().lookup("#component-" + component))
+                .map(Node::getAccessibleText)
+                .orElse(""));
+    }
+
+    /** Selects a component and returns the problems that the pane shows for it. */
+    String problemsOf(String component) {
+        return Fx.get(() -> {
+            scene().lookup("#component-" + component).executeAccessibleAction(AccessibleAction.FIRE);
+            return scene().getRoot().lookupAll("#component-overview .component-problem").stream()
+                    .flatMap(problem -> problem.lookupAll("Label").stream())
+                    .map(label -> ((Labeled) label).getText())
+                    .collect(Collectors.joining(" | "));
+        });
+    }
+
+    PageId currentPage() {
+        return Fx.get(() -> session().wizard().currentProperty().get());
+    }
+
+    boolean exists(String id) {
+        return Fx.get(() -> scene().lookup("#" + id) != null);
+    }
+
+    boolean isVisible(String id) {
+        return Fx.get(() -> exists(id) && NodeHelper.isTreeVisible(scene().lookup("#" + id)));
+    }
+
+    boolean isEnabled(String id) {
+        return Fx.get(() -> exists(id) && !scene().lookup("#" + id).isDisabled());
+    }
+
+    String text(String id) {
+        return Fx.get(() -> scene().lookup("#" + id) instanceof Labeled labeled ? labeled.getText() : "");
+    }
+
+    /** Like {@link Lab#await}, but saves a screenshot on failure. */
+    double await(String description, BooleanSupplier condition) {
+        try {
+            return Lab.await(description, condition);
+        } catch (AssertionError e) {
+            screenshot("failed");
+            throw e;
+        }
+    }
+
+    /** Saves the window as it is now to {@code target/lab/NAME.png}. */
+    void screenshot(String name) {
+        Screenshots.writeTo(scene(), SCREENSHOTS.resolve(name + ".png"));
+    }
+
+    @Override
+    public void close() {
+        try (tour) {
+            app.close();
+        }
+    }
+}
