@@ -32,6 +32,10 @@ enum K3sFatalLogPattern {
 
     /** Returns the problem that a line of the journal indicates. */
     static Optional<ProblemCode> classify(String line) {
+        // The kernel also reports an exhausted inotify limit as "no space left on device".
+        if (line.contains("inotify")) {
+            return Optional.empty();
+        }
         return Stream.of(values())
                 .filter(pattern -> line.contains(pattern.fragment))
                 .map(pattern -> pattern.code)

@@ -82,7 +82,7 @@ class FaultDiagnosisIT {
                     Then.STOP),
             new Case(SimulatedFault.UNKNOWN_K3S_ERROR, Setup.AGENT, ProblemCode.K3S_REPEATING_ERROR, Then.RECOVERS),
             new Case(SimulatedFault.SERVICE_LB_ON, Setup.SERVERS, ProblemCode.K3S_SETTING_FOREIGN, Then.STOP),
-            new Case(SimulatedFault.FIREWALL_8472, Setup.PLATFORM, ProblemCode.WEBHOOK_SILENT, Then.STOP),
+            new Case(SimulatedFault.FIREWALL_8472, Setup.PLATFORM, ProblemCode.POD_NETWORK_UNREACHABLE, Then.STOP),
             new Case(SimulatedFault.WRONG_WEBHOOK, Setup.PLATFORM, ProblemCode.WEBHOOK_SILENT, Then.STOP),
             new Case(SimulatedFault.REGISTRY_LIMIT, Setup.PLATFORM, ProblemCode.IMAGE_RATE_LIMITED, Then.STOP),
             new Case(SimulatedFault.DNS_KEY_READ_ONLY, Setup.PLATFORM, ProblemCode.DNS_CREDENTIAL_FORBIDDEN, Then.STOP),

@@ -54,6 +54,14 @@ class K3sJournalTest {
     }
 
     @Test
+    void doesNotMistakeInotifyLimitForFullDisk() {
+        log("level=fatal msg=\"inotify_add_watch /sys/fs/cgroup: no space left on device\"", 1);
+        assertEquals(
+                ProblemCode.K3S_REPEATING_ERROR,
+                journal().findExitMessage().orElseThrow().code());
+    }
+
+    @Test
     void ignoresErrorThatHasStopped() {
         log(DISK_FULL, 45, 35, 25);
         assertEquals(Optional.empty(), journal().findRepeatingError());

@@ -87,9 +87,15 @@ public final class StepDetailPane extends UncachedScrollPane {
         StepDetail step = detail.get();
         Label title = label(step.title(), "h-strong");
         title.setId("run-detail-title");
-        Label status = label(labels.status(step.status()) + " · " + step.target(), "run-status");
+        boolean stalled = step.stallCause().isPresent();
+        Label status = label(
+                (stalled ? labels.stalledShort() : labels.status(step.status())) + " · " + step.target(), "run-status");
         status.setGraphic(StatusStyle.createIcon(step.status()));
         StatusStyle.apply(status, step.status());
+        if (stalled) {
+            StatusStyle.markStalled(status);
+            StatusStyle.markStalled(status.getGraphic());
+        }
         FlowPane header = new FlowPane(10, 2, title, status);
         // A FlowPane gives each child its preferred width, so the widest one would push all text out of a narrow pane.
         header.setMinWidth(0);

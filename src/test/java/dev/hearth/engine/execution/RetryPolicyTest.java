@@ -14,6 +14,7 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunLimits;
+import dev.hearth.engine.state.RunState;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.engine.state.StepStatus;
 import java.time.Duration;
@@ -345,6 +346,31 @@ class RetryPolicyTest {
                 pollEvents().stream()
                         .map(RunEvent.StepVerifying::suspectedCause)
                         .toList());
+    }
+
+    @Test
+    void progressEndsStallOfApply() throws Exception {
+        TestStep step = TestStep.of(
+                "a",
+                context -> context.wasApplied()
+                        ? ProbeResult.satisfied(LocalizableMessage.EMPTY)
+                        : ProbeResult.needed(LocalizableMessage.EMPTY),
+                context -> {
+                    context.reportProgress(0.1, LocalizableMessage.EMPTY);
+                    context.reportStall(EngineTest.TestProblems.transientProblem());
+                    context.reportProgress(0.2, LocalizableMessage.EMPTY);
+                });
+        run(step);
+        RunState state = RunState.of(TestStep.plan(step));
+        List<String> shown = new ArrayList<>();
+        for (JournalEntry entry : received) {
+            state = state.apply(entry);
+            shown.add(
+                    state.step(0).currentSuspectedCause().isPresent()
+                            ? "stalled"
+                            : state.status(0).name());
+        }
+        assertEquals(List.of("WAITING", "PROBING", "ACTING", "ACTING", "stalled", "ACTING", "DONE", "DONE"), shown);
     }
 
     @Test

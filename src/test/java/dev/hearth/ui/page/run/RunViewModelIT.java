@@ -17,6 +17,7 @@ import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.Severity;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.StepId;
@@ -182,7 +183,13 @@ class RunViewModelIT {
                         .title());
         assertEquals(
                 Optional.empty(), model.detailProperty().get().orElseThrow().problem(), "the step has not failed");
+        assertTrue(model.activityProperty().get().contains(title), "the header names the cause");
+        assertEquals(
+                List.of(suspect.withSeverity(Severity.SHOULD_FIX)),
+                model.problems().getValue(),
+                "the footer warns");
         scenario.pollStep("node2/join-server", 4, null);
+        assertEquals(List.of(), model.problems().getValue());
         assertEquals(
                 Optional.empty(), model.detailProperty().get().orElseThrow().stallCause());
         assertEquals(
