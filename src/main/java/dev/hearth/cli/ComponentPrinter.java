@@ -106,6 +106,7 @@ final class ComponentPrinter implements Consumer<JournalEntry> {
                 printLine(at, row, State.FAILED, title(step));
                 terminal.printProblem(failed.problem());
             }
+            case RunEvent.StepProgress progress -> stalls.onProgress(progress.step());
             case RunEvent.StepDone done -> printResult(at, step, done.evidence());
             case RunEvent.StepSatisfied satisfied -> printResult(at, step, satisfied.evidence());
             default -> {}
@@ -232,7 +233,7 @@ final class ComponentPrinter implements Consumer<JournalEntry> {
         for (int step = 0; step < plan.size(); step++) {
             String node = plan.info(step).node();
             run.step(step).problem().ifPresent(problem -> {
-                if (node != null && DriftPrinter.UNREACHABLE_CODES.contains(problem.code())) {
+                if (node != null && HostKeyTrust.UNREACHABLE_CODES.contains(problem.code())) {
                     unreachable
                             .computeIfAbsent(problem.code(), code -> new LinkedHashMap<>())
                             .putIfAbsent(node, problem);

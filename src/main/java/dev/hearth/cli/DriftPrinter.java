@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * not treated as a failure.
  */
 final class DriftPrinter implements Consumer<JournalEntry> {
-    static final Set<ProblemCode> UNREACHABLE_CODES =
+    private static final Set<ProblemCode> UNREACHABLE_CODES =
             Set.of(ProblemCode.SSH_UNREACHABLE, ProblemCode.SSH_REFUSED, ProblemCode.SSH_CONNECTION_LOST);
     private final RunPrinter runPrinter;
     private final Terminal terminal;

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,6 +30,13 @@ import org.jspecify.annotations.Nullable;
  * it, because the SSH session itself rejects a changed key.
  */
 final class HostKeyTrust {
+    /** The problems that mean that no SSH server responds at a host's address. */
+    static final Set<ProblemCode> UNREACHABLE_CODES = Set.of(
+            ProblemCode.SSH_UNREACHABLE,
+            ProblemCode.SSH_REFUSED,
+            ProblemCode.SSH_NOT_SSH,
+            ProblemCode.SSH_NAME_UNKNOWN);
+
     private final RemoteHosts hosts;
     private final Terminal terminal;
     private final HostKeyOptions options;
@@ -136,7 +144,7 @@ final class HostKeyTrust {
                     batch, access -> fetch(access, fingerprints.apply(access).isPresent()))) {
                 SshAccess access = result.access();
                 result.problem()
-                        .filter(problem -> DriftPrinter.UNREACHABLE_CODES.contains(problem.code()))
+                        .filter(problem -> UNREACHABLE_CODES.contains(problem.code()))
                         .ifPresent(problem -> unreachable.put(access, problem));
                 if (result.key().isPresent()) {
                     allTrusted &= trustKey(

@@ -88,7 +88,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
             case RunEvent.RunEnded ended -> printOutcome(terminal, ended, dryRun, changeCount);
             case RunEvent.RunStarted started -> dryRun = started.mode() == RunEvent.Mode.DRY_RUN;
             case RunEvent.StepProbing ignored -> {}
-            case RunEvent.StepProgress ignored -> {}
+            case RunEvent.StepProgress progress -> stalls.onProgress(progress.step());
             case RunEvent.CancelRequested ignored -> {}
         }
     }

@@ -44,7 +44,7 @@ class ComponentPrinterTest {
     }
 
     @Test
-    void printsStallOnFirstPollAndOnlyOnceInEveryStyle() throws Exception {
+    void printsStallOnFirstPollAndOncePerStallInEveryStyle() throws Exception {
         for (OutputStyle style : OutputStyle.values()) {
             out.getBuffer().setLength(0);
             Consumer<JournalEntry> printer = printer(style);
@@ -56,6 +56,16 @@ class ComponentPrinterTest {
             send(printer, 2, stalled(2));
             assertEquals(
                     1,
+                    out.toString()
+                            .lines()
+                            .filter(line -> line.contains("Found:"))
+                            .count(),
+                    out::toString);
+
+            send(printer, 3, new RunEvent.StepProgress(TRAEFIK, 0.5, LocalizableMessage.EMPTY));
+            send(printer, 4, stalled(1));
+            assertEquals(
+                    2,
                     out.toString()
                             .lines()
                             .filter(line -> line.contains("Found:"))

@@ -6,6 +6,8 @@ import dev.hearth.adapter.KnownHosts;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.SshHostKey;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -22,7 +24,8 @@ final class SshConnector {
     /** Resolves an ssh_config alias. Host keys stay pinned under the name in the plan. */
     private final UnaryOperator<String> hostNames;
 
-    private final Semaphore handshakePermits;
+    /** The limit applies per SSH server, so that unreachable hosts do not delay the others. */
+    private final Map<String, Semaphore> permitsByServer = new ConcurrentHashMap<>();
 
     SshConnector(
             SshCredentialsProvider credentialsProvider,
@@ -35,7 +38,6 @@ final class SshConnector {
         this.knownHosts = knownHosts;
         this.settings = settings;
         this.connections = connections;
-        this.handshakePermits = new Semaphore(settings.maxConcurrentHandshakes(), true);
     }
 
     SshSettings settings() {
@@ -49,6 +51,7 @@ final class SshConnector {
     SshSession connect(SshAccess access) throws ProblemException, InterruptedException {
         SshCredentials credentials = credentialsProvider.credentialsFor(access);
         SocketDialer dialer = dialerFor(access);
+        Semaphore handshakePermits = permitsFor(access);
         handshakePermits.acquire();
         try {
             SshTransport transport = new SshTransport(dialer, settings.handshakeTimeout());
@@ -61,6 +64,7 @@ final class SshConnector {
 
     SshHostKey scanHostKey(SshAccess access) throws ProblemException, InterruptedException {
         SocketDialer dialer = dialerFor(access);
+        Semaphore handshakePermits = permitsFor(access);
         handshakePermits.acquire();
         try {
             return newHandshake(access, new SshTransport(dialer, settings.handshakeTimeout()))
@@ -68,6 +72,11 @@ final class SshConnector {
         } finally {
             handshakePermits.release();
         }
+    }
+
+    private Semaphore permitsFor(SshAccess access) {
+        return permitsByServer.computeIfAbsent(
+                access.host() + ":" + access.port(), server -> new Semaphore(settings.maxConcurrentHandshakes(), true));
     }
 
     private SshHandshake newHandshake(SshAccess access, SshTransport transport) throws ProblemException {

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param handshakeTimeout the total timeout until login, which stops a tarpit that sends an occasional byte
  * @param keepAliveInterval the time between keep-alives; a server that misses {@code keepAliveMisses} of them is
  *     considered lost
- * @param maxConcurrentHandshakes the limit on concurrent handshakes across all hosts, because sshd drops some from the
+ * @param maxConcurrentHandshakes the limit on concurrent handshakes with one server, because sshd drops some from the
  *     tenth on (MaxStartups 10:30:100)
  * @param maxChannels the limit on concurrent channels per host, because sshd's MaxSessions is 10 and others may have a
  *     shell open
