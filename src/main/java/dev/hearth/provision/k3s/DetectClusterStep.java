@@ -19,6 +19,7 @@ import dev.hearth.engine.plan.StepOutputs;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.node.RestoreMarker;
+import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.cluster.AddressConflictCheck;
 import dev.hearth.provision.cluster.ClusterIdentityCheck;
 import dev.hearth.provision.cluster.K3sTokens;
@@ -166,6 +167,12 @@ final class DetectClusterStep implements Step, ScriptExportable {
     private ProbeResult probeNewCluster(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec first = spec.firstServer();
         if (existingK3s(context, first).isEmpty()) {
+            // A server that responds is not unreachable. Its own failure, such as a sudo error, is the only finding.
+            LocalNetwork.TcpProbeResult ssh =
+                    ports.network().probeTcp(first.address(), first.access().port(), Duration.ofSeconds(1));
+            if (ssh.state() == LocalNetwork.TcpProbeResult.State.OPEN) {
+                context.requireSucceeded(StepIds.facts(first));
+            }
             return new ProbeResult.Impossible(
                     Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", first.name())));
         }

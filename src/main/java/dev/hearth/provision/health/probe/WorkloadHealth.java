@@ -4,6 +4,7 @@ package dev.hearth.provision.health.probe;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
@@ -53,9 +54,11 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
         }
         List<LiveObject> selected = new ArrayList<>();
         for (LiveObject workload : cluster.workloads()) {
-            boolean essential = matchesAny(essentials, workload);
+            boolean split = isPartOfSplitDaemonSet(workload, essentials, cluster);
+            boolean essential = !split && matchesAny(essentials, workload);
             if (essential
-                    || (matchesAny(selectors, workload) && workload.rollout().desired() > 0)) {
+                    || ((split || matchesAny(selectors, workload))
+                            && workload.rollout().desired() > 0)) {
                 selected.add(workload);
                 diagnose(workload, essential, cluster).ifPresent(problems::add);
             }
@@ -66,6 +69,29 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
                 .map(WorkloadHealth::imageTag)
                 .orElse("");
         return new WorkloadHealth(selected, problems, version);
+    }
+
+    /**
+     * Returns whether the workload is one of several DaemonSets that divide the nodes among them, as kube-vip's do when
+     * interface names differ. None of them is essential by itself.
+     */
+    private static boolean isPartOfSplitDaemonSet(
+            LiveObject workload, List<WorkloadSelector> essentials, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        for (WorkloadSelector selector : essentials) {
+            List<ObjectRef> parts = cluster.workloads().stream()
+                    .filter(each -> each.ref().kind().equals("DaemonSet")
+                            && each.ref().namespace().equals(selector.namespace())
+                            && each.stringMap("metadata", "labels")
+                                    .getOrDefault("app.kubernetes.io/name", "")
+                                    .equals(selector.name()))
+                    .map(LiveObject::ref)
+                    .toList();
+            if (parts.size() > 1 && parts.contains(workload.ref())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean isRunning() {
