@@ -63,6 +63,11 @@ public interface Adapters extends AutoCloseable {
     /** Returns the initial draft: one that matches the simulated homelab in Practice mode, otherwise an empty one. */
     ClusterDraft initialDraft();
 
+    /** Returns the draft that the wizard starts with. In Practice mode it also has a DNS provider and a repository. */
+    default ClusterDraft wizardDraft() {
+        return initialDraft();
+    }
+
     ClusterStore clusters();
 
     JournalStore journals();

@@ -37,6 +37,7 @@ import dev.hearth.preflight.DnsCredentialVerifier;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.clock.AcceleratedClock;
+import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.support.VerificationCache;
 import java.io.IOException;
@@ -109,6 +110,11 @@ public final class PracticeAdapters implements Adapters {
     @Override
     public ClusterDraft initialDraft() {
         return homelab.draft();
+    }
+
+    @Override
+    public ClusterDraft wizardDraft() {
+        return FaultScenarios.withDnsAndGit(homelab.draft());
     }
 
     @Override

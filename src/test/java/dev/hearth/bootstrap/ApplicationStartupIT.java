@@ -84,7 +84,7 @@ class ApplicationStartupIT {
         Path plan = Files.writeString(
                 home.resolve("home.hearth.yaml"), "schema: 1\nname: home\nnetwork: {subnet: 192.168.5.0/24}\n");
         List<String> headless =
-                List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#network-subnet");
+                List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#network-vip");
         Process hearth = start(headless, plan.toString());
         try (BufferedReader out = hearth.inputReader(StandardCharsets.UTF_8)) {
             assertTrue(

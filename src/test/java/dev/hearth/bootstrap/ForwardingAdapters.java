@@ -57,6 +57,11 @@ public class ForwardingAdapters implements Adapters {
     }
 
     @Override
+    public ClusterDraft wizardDraft() {
+        return simulator.wizardDraft();
+    }
+
+    @Override
     public ClusterStore clusters() {
         return simulator.clusters();
     }

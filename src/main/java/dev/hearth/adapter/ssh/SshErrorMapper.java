@@ -14,6 +14,7 @@ import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.ssh.SshPublicKey;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Map;
@@ -59,7 +60,7 @@ final class SshErrorMapper {
             return hostKeyProblem();
         }
         if (!transport.wasConnected()) {
-            return connectProblem(e);
+            return connectProblem(access, e);
         }
         if (!transport.banner().contains("SSH-")) {
             return bannerProblem();
@@ -103,7 +104,7 @@ final class SshErrorMapper {
                 .withRetry(RetryHint.NEVER);
     }
 
-    private Problem connectProblem(Exception e) {
+    static Problem connectProblem(SshAccess access, Exception e) {
         Map<String, String> args = Map.of("host", access.host(), "port", Integer.toString(access.port()));
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnknownHostException) {
@@ -114,6 +115,13 @@ final class SshErrorMapper {
                 return Problem.blocking(ProblemCode.SSH_JUMP_REFUSED, args)
                         .withArg("jump", access.jump().host())
                         .withRetry(refused.reason() == 1 ? RetryHint.AFTER_FIX : RetryHint.SOON);
+            }
+            // ENETUNREACH has no exception class of its own. It means that the packet never left this computer.
+            if (cause instanceof SocketException
+                    && String.valueOf(cause.getMessage()).startsWith("Network is unreachable")) {
+                return Problem.blocking(ProblemCode.SSH_UNREACHABLE, args)
+                        .withArg("code", "no-route")
+                        .withRetry(RetryHint.SOON);
             }
             if (cause instanceof ConnectException) {
                 return Problem.blocking(ProblemCode.SSH_REFUSED, args).withRetry(RetryHint.SOON);

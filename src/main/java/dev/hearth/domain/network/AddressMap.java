@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The model behind the UI's grid of IP addresses: the owner of each IP in a subnet, and whether it has a conflict. A
@@ -39,7 +40,7 @@ public final class AddressMap {
     /** For each cell, its index in {@link #layers} plus 1, or 0 if it is free. The sign bit marks a conflict. */
     private final int[] cells;
 
-    private AddressMap(AddressClaims claims) {
+    private AddressMap(AddressClaims claims, Set<Ipv4> occupied) {
         this.claims = claims;
         this.layers = buildLayers(claims);
         this.cells = new int[Math.toIntExact(claims.subnet().size())];
@@ -47,6 +48,7 @@ public final class AddressMap {
             paint(layers.get(layer).addresses(), layer + 1);
         }
         claims.conflicts().forEach(conflict -> markConflict(conflict.addresses()));
+        occupied.forEach(address -> markConflict(AddressRange.single(address)));
     }
 
     /**
@@ -55,10 +57,19 @@ public final class AddressMap {
      * @throws IllegalArgumentException if the subnet is larger than a /16
      */
     public static AddressMap of(AddressClaims claims) {
+        return of(claims, Set.of());
+    }
+
+    /**
+     * Builds the map with additional conflicts.
+     *
+     * @param occupied the planned IPs that another device already uses
+     */
+    public static AddressMap of(AddressClaims claims, Set<Ipv4> occupied) {
         if (claims.subnet().prefix() < MIN_PREFIX) {
             throw new IllegalArgumentException(claims.subnet() + " is too large for a map");
         }
-        return new AddressMap(claims);
+        return new AddressMap(claims, occupied);
     }
 
     /** Returns the number of cells, 1 to 65,536. */

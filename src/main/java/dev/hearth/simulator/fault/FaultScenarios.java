@@ -49,6 +49,13 @@ public final class FaultScenarios {
         };
     }
 
+    /** Returns the plan with the simulated DNS provider and Git repository, so that a build covers every component. */
+    public static ClusterDraft withDnsAndGit(ClusterDraft draft) {
+        Platform platform = draft.platform();
+        return draft.withPlatform(platform.withCertificates(withRoute53(platform.certificates()))
+                .withGit(withSshRepository(platform.git())));
+    }
+
     private static Certificates withRoute53(Certificates current) {
         Route53 key = current.route53();
         boolean served = SimulatedDnsRecords.ZONES.stream()

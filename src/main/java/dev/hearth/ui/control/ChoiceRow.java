@@ -71,6 +71,7 @@ public final class ChoiceRow extends HBox {
 
     /** Moves the focus to the selected choice. */
     public void focusSelected() {
+        AdvancedSection.reveal(this);
         control.focusSelected();
     }
 

@@ -2,19 +2,18 @@
 package dev.hearth.ui.control;
 
 import atlantafx.base.theme.Styles;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
-import javafx.scene.layout.HBox;
+import org.controlsfx.control.SegmentedButton;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A row of toggle buttons of which exactly one is selected, with the mouse or the arrow keys. The row is a single tab
+ * A segmented button of which exactly one choice is selected, with the mouse or the arrow keys. The row is a single tab
  * stop.
  */
-public final class SegmentedControl extends HBox {
-    private final List<ToggleButton> buttons = new ArrayList<>();
+public final class SegmentedControl extends SegmentedButton {
+
     private IntConsumer selectionListener = index -> {};
     private int selectedIndex;
     private boolean updating;
@@ -27,13 +26,13 @@ public final class SegmentedControl extends HBox {
      * @param labels the labels, in the order of {@code choices}
      */
     public SegmentedControl(String id, String name, List<String> choices, List<String> labels) {
-        ToggleGroup group = new ToggleGroup();
+
         for (int index = 0; index < choices.size(); index++) {
             int buttonIndex = index;
             ToggleButton button = new ToggleButton(labels.get(index));
             button.setId(id + "-" + choices.get(index));
             button.setAccessibleText(name + ": " + labels.get(index));
-            button.setToggleGroup(group);
+
             button.focusTraversableProperty().bind(button.selectedProperty());
             // Arrow keys change the selection without firing an action.
             button.selectedProperty().addListener((observable, oldValue, selected) -> {
@@ -44,15 +43,17 @@ public final class SegmentedControl extends HBox {
             });
             // Pressing the selected button would otherwise deselect it.
             button.setOnAction(event -> select(selectedIndex));
-            button.getStyleClass()
-                    .add(
-                            index == 0
-                                    ? Styles.LEFT_PILL
-                                    : index == choices.size() - 1 ? Styles.RIGHT_PILL : Styles.CENTER_PILL);
-            buttons.add(button);
+            getButtons().add(button);
         }
-        getChildren().addAll(buttons);
+        // The buttons are children of the skin, and must be able to take the focus before the first CSS pass.
+        setSkin(createDefaultSkin());
         select(0);
+    }
+
+    /** Drops the stylesheet of ControlsFX, which has only rules for a dark variant of the Modena theme. */
+    @Override
+    public @Nullable String getUserAgentStylesheet() {
+        return null;
     }
 
     /** Sets the listener that receives the zero-based index of the user's selection. */
@@ -64,23 +65,23 @@ public final class SegmentedControl extends HBox {
     public void select(int index) {
         selectedIndex = index;
         updating = true;
-        buttons.get(index).setSelected(true);
+        getButtons().get(index).setSelected(true);
         updating = false;
     }
 
     void focusSelected() {
-        buttons.get(selectedIndex).requestFocus();
+        getButtons().get(selectedIndex).requestFocus();
     }
 
     /** Prevents the labels from being truncated when space is short. */
     public SegmentedControl withFullLabels() {
-        buttons.forEach(button -> button.setMinWidth(USE_PREF_SIZE));
+        getButtons().forEach(button -> button.setMinWidth(USE_PREF_SIZE));
         return this;
     }
 
     /** Uses the small style, for a card header. */
     public SegmentedControl compact() {
-        buttons.forEach(button -> button.getStyleClass().add(Styles.SMALL));
+        getButtons().forEach(button -> button.getStyleClass().add(Styles.SMALL));
         return withFullLabels();
     }
 }

@@ -4,11 +4,14 @@ package dev.hearth.ui.draft;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -27,6 +30,7 @@ public final class FieldModel {
     private final StringProperty text = new SimpleStringProperty("");
     private final BooleanProperty touched = new SimpleBooleanProperty(false);
     private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyBooleanWrapper invalid = new ReadOnlyBooleanWrapper();
     private boolean reloading;
     private Runnable focusLostListener = () -> {};
 
@@ -87,6 +91,16 @@ public final class FieldModel {
         focusLostListener.run();
     }
 
+    /** Whether the field has a validation problem other than being empty, shown or not. */
+    public ReadOnlyBooleanProperty invalidProperty() {
+        return invalid.getReadOnlyProperty();
+    }
+
+    /** Shows the field's problem although the user has not visited the field. */
+    public void revealProblem() {
+        touched.set(true);
+    }
+
     /** Adds a listener that runs whenever the field loses the focus, for example to check or store the value. */
     public void onFocusLost(Runnable listener) {
         Runnable previous = focusLostListener;
@@ -114,8 +128,9 @@ public final class FieldModel {
 
     private void updateProblem() {
         String path = field.get().path();
-        Optional<Problem> validationProblem =
-                touched.get() ? model.problems(path::equals).stream().findFirst() : Optional.empty();
+        List<Problem> found = model.problems(path::equals);
+        invalid.set(found.stream().anyMatch(each -> !MissingInputProblems.isMissingInput(each)));
+        Optional<Problem> validationProblem = touched.get() ? found.stream().findFirst() : Optional.empty();
         problem.set(validationProblem.or(() -> model.reportedProblemsProperty().get().stream()
                 .filter(reported ->
                         reported.field() != null && reported.field().path().equals(path))

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.subnetmap;
 
+import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressMap;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Ipv4;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -53,6 +55,18 @@ record DraggedAddressRange(AddressOwner owner, RangeDrag drag) {
                 .flatMap(owner -> claims.of(owner)
                         .map(range -> new DraggedAddressRange(owner, RangeDrag.begin(range, map.address(cell)))))
                 .or(() -> grab(map, claims, cell, true));
+    }
+
+    /** Returns whether an owner's range can be dragged. An owner with several ranges is edited only as text. */
+    static boolean isMovable(AddressClaims claims, AddressOwner owner) {
+        return MOVABLE.contains(owner.kind()) && claims.of(owner).isPresent();
+    }
+
+    /** Returns the claims whose ends have handles. */
+    static List<AddressClaim> resizableRanges(AddressClaims claims) {
+        return claims.list().stream()
+                .filter(claim -> RESIZABLE.contains(claim.owner().kind()) && isMovable(claims, claim.owner()))
+                .toList();
     }
 
     AddressRange rangeAt(Ipv4 pointer, AddressClaims claims) {

@@ -28,11 +28,12 @@ final class MapCursorLayer extends HiDpiCanvas {
 
     private static void drawRing(GraphicsContext graphics, MapGeometry geometry, int cell, double width) {
         if (cell >= 0 && geometry.viewport().contains(cell)) {
-            double size = Math.max(geometry.cellSize() + 2, MIN_RING_SIZE);
-            double x = Math.round(geometry.x(cell) + geometry.cellSize() / 2 - size / 2);
-            double y = Math.round(geometry.y(cell) + geometry.cellSize() / 2 - size / 2);
+            double ringWidth = Math.max(geometry.cellWidth() + 2, MIN_RING_SIZE);
+            double ringHeight = Math.max(geometry.cellHeight() + 2, MIN_RING_SIZE);
+            double x = Math.round(geometry.x(cell) + geometry.cellWidth() / 2 - ringWidth / 2);
+            double y = Math.round(geometry.y(cell) + geometry.cellHeight() / 2 - ringHeight / 2);
             graphics.setLineWidth(width);
-            graphics.strokeRoundRect(x + width / 2, y + width / 2, size - width, size - width, 6, 6);
+            graphics.strokeRoundRect(x + width / 2, y + width / 2, ringWidth - width, ringHeight - width, 6, 6);
         }
     }
 }

@@ -8,52 +8,68 @@ import java.util.OptionalInt;
  *
  * @param left the margin for row labels
  * @param top the margin for a first row label that is taller than its row
- * @param pitch the distance from one cell to the next
+ * @param pitchX the distance from one column to the next
+ * @param pitchY the distance from one row to the next
  */
-record MapGeometry(MapViewport viewport, double left, double top, double pitch) {
-    private static final double MAX_PITCH = 64;
+record MapGeometry(MapViewport viewport, double left, double top, double pitchX, double pitchY) {
+    private static final double MAX_PITCH = 160;
     private static final double TOP_MARGIN = 4;
-    private static final double SHORT_LABEL_WIDTH = 36;
-    private static final double LONG_LABEL_WIDTH = 64;
+
+    private static final double ROW_LABEL_WIDTH = 64;
     /** The smallest cell pitches at which cells are separated by a narrow gap and by a wide gap. */
     private static final double MIN_PITCH_FOR_GAP = 4;
 
     private static final double MIN_PITCH_FOR_WIDE_GAP = 12;
 
+    /**
+     * Stretches the grid over the given area. Only a large subnet needs row labels; otherwise every cell has a number.
+     */
     static MapGeometry of(MapViewport viewport, double width, double height) {
-        double left = viewport.isLargeSubnet() ? LONG_LABEL_WIDTH : SHORT_LABEL_WIDTH;
-        double available = Math.max(
-                0.5,
-                Math.min(
-                        (width - left) / viewport.grid().columns(),
-                        (height - 2 * TOP_MARGIN) / viewport.grid().rows()));
+        double left = viewport.isLargeSubnet() ? ROW_LABEL_WIDTH : 0;
         return new MapGeometry(
-                viewport, left, TOP_MARGIN, available >= 2 ? Math.floor(Math.min(available, MAX_PITCH)) : available);
+                viewport,
+                left,
+                TOP_MARGIN,
+                pitch(width - left, viewport.grid().columns()),
+                pitch(height - 2 * TOP_MARGIN, viewport.grid().rows()));
+    }
+
+    private static double pitch(double space, int count) {
+        double available = Math.clamp(space / count, 0.5, MAX_PITCH);
+        // Whole pixels keep the gaps sharp, but would leave much of the space unused if the cells are tiny.
+        return available >= MIN_PITCH_FOR_GAP ? Math.floor(available) : available;
     }
 
     double width() {
-        return viewport.grid().columns() * pitch;
+        return viewport.grid().columns() * pitchX;
     }
 
     double height() {
-        return viewport.grid().rows() * pitch;
+        return viewport.grid().rows() * pitchY;
+    }
+
+    double minPitch() {
+        return Math.min(pitchX, pitchY);
     }
 
     double gap() {
-        return pitch >= MIN_PITCH_FOR_WIDE_GAP ? 2 : pitch >= MIN_PITCH_FOR_GAP ? 1 : 0;
+        return minPitch() >= MIN_PITCH_FOR_WIDE_GAP ? 2 : minPitch() >= MIN_PITCH_FOR_GAP ? 1 : 0;
     }
 
-    /** Returns the side length of a painted cell. */
-    double cellSize() {
-        return pitch - gap();
+    double cellWidth() {
+        return pitchX - gap();
+    }
+
+    double cellHeight() {
+        return pitchY - gap();
     }
 
     double x(int index) {
-        return left + viewport.grid().column(index - viewport.first()) * pitch;
+        return left + viewport.grid().column(index - viewport.first()) * pitchX;
     }
 
     double y(int index) {
-        return top + viewport.grid().row(index - viewport.first()) * pitch;
+        return top + viewport.grid().row(index - viewport.first()) * pitchY;
     }
 
     /** Returns the subnet cell at a position, or empty if the position is outside the grid. */
@@ -70,10 +86,10 @@ record MapGeometry(MapViewport viewport, double left, double top, double pitch) 
     }
 
     private int column(double x) {
-        return (int) Math.floor((x - left) / pitch);
+        return (int) Math.floor((x - left) / pitchX);
     }
 
     private int row(double y) {
-        return (int) Math.floor((y - top) / pitch);
+        return (int) Math.floor((y - top) / pitchY);
     }
 }

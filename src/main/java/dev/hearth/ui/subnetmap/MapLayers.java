@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.subnetmap;
 
+import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressMap;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,12 @@ final class MapLayers extends Pane {
         getChildren().addAll(rasterView, canvas, cursorLayer, overviewBar);
     }
 
-    void paint(AddressMap map, List<AddressMap.Segment> runs, List<Integer> responding, MapViewport viewport) {
+    void paint(
+            AddressMap map,
+            List<AddressMap.Segment> runs,
+            List<Integer> responding,
+            List<AddressClaim> resizable,
+            MapViewport viewport) {
         if (getWidth() <= 0 || getHeight() <= 0) {
             return;
         }
@@ -58,6 +64,7 @@ final class MapLayers extends Pane {
         MapPainter painter = new MapPainter(map, runs, current, palette, canvas.clearAndGetGraphics());
         painter.paint(labels::ownerLabel);
         painter.paintResponding(responding);
+        painter.paintHandles(resizable);
         overviewBar.setVisible(viewport.isLargeSubnet());
         if (overviewBar.isVisible()) {
             overviewBar.resizeRelocate(
@@ -88,13 +95,13 @@ final class MapLayers extends Pane {
 
     /** Returns whether cells are smaller than the points that mark single addresses. */
     boolean usesPointMarkers() {
-        return geometry.filter(current -> current.pitch() < MapRasterizer.MIN_POINT_SIZE)
+        return geometry.filter(current -> current.minPitch() < MapRasterizer.MIN_POINT_SIZE)
                 .isPresent();
     }
 
     Optional<Point2D> centre(int cell) {
         return geometry.map(
-                current -> new Point2D(current.x(cell) + current.pitch() / 2, current.y(cell) + current.pitch() / 2));
+                current -> new Point2D(current.x(cell) + current.pitchX() / 2, current.y(cell) + current.pitchY() / 2));
     }
 
     int nearestCell(double x, double y) {

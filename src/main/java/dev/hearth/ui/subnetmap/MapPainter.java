@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.subnetmap;
 
+import dev.hearth.domain.network.AddressClaim;
 import dev.hearth.domain.network.AddressMap;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.Ipv4;
@@ -8,6 +9,7 @@ import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.TextMetrics;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import javafx.geometry.VPos;
@@ -22,6 +24,8 @@ import javafx.scene.text.TextAlignment;
 final class MapPainter {
     private static final double LABEL_FONT_SIZE = 11;
     private static final double NUMBER_FONT_SIZE = 15;
+    private static final double MIN_NUMBER_FONT_SIZE = 9;
+    private static final double HANDLE_WIDTH = 3;
     private static final double LABEL_HEIGHT = 17;
     private static final Set<AddressOwner.Kind> HOLLOW =
             EnumSet.of(AddressOwner.Kind.NETWORK, AddressOwner.Kind.BROADCAST);
@@ -62,36 +66,57 @@ final class MapPainter {
         } else {
             paintRangeLabels(name);
         }
-        paintRowLabels();
+        if (geometry.viewport().isLargeSubnet()) {
+            paintRowLabels();
+        }
     }
 
-    /**
-     * Paints a dot in each cell whose address responded to the scan, below the cell's number or centred if it has none.
-     */
+    /** Paints a dot in each cell whose address responded to the scan: in the corner, or centred if it has no number. */
     void paintResponding(List<Integer> cells) {
+        boolean numbered = geometry.viewport().grid().isNumbered();
+        double size = Math.clamp(Math.round(geometry.minPitch() / (numbered ? 5 : 3)), 3, 8);
         for (int index : cells) {
             if (geometry.viewport().contains(index)) {
-                boolean free = map.owner(index).isEmpty();
-                boolean numbered = geometry.viewport().grid().isNumbered() && !free;
-                double size = Math.clamp(Math.round(geometry.cellSize() / (numbered ? 6 : 3)), 3, 7);
-                double x = geometry.x(index) + (geometry.cellSize() - size) / 2;
-                double y = numbered
-                        ? geometry.y(index) + geometry.cellSize() - size - 1
-                        : geometry.y(index) + (geometry.cellSize() - size) / 2;
-                graphics.setFill(palette.colour(
-                        free
-                                ? MapColourRole.ANSWERS
-                                : map.owner(index)
-                                        .map(owner -> MapColourRole.of(owner.kind()))
-                                        .orElse(MapColourRole.FREE)
-                                        .foreground()));
+                double x = geometry.x(index)
+                        + (numbered ? geometry.cellWidth() - size - 1 : (geometry.cellWidth() - size) / 2);
+                double y = geometry.y(index)
+                        + (numbered ? geometry.cellHeight() - size - 1 : (geometry.cellHeight() - size) / 2);
+                graphics.setFill(palette.colour(map.owner(index)
+                        .map(owner -> MapColourRole.of(owner.kind()).foreground())
+                        .orElse(MapColourRole.ANSWERS)));
                 graphics.fillOval(x, y, size, size);
             }
         }
     }
 
+    /** Paints a handle at both ends of each range, if the cells are large enough to be dragged individually. */
+    void paintHandles(List<AddressClaim> resizable) {
+        if (!geometry.viewport().grid().isNumbered()) {
+            return;
+        }
+        for (AddressClaim claim : resizable) {
+            // An end that a single address covers is not dragged with the range, so it has no handle here.
+            endCell(claim, claim.addresses().first()).ifPresent(cell -> paintHandle(geometry.x(cell) - 1, cell));
+            endCell(claim, claim.addresses().last())
+                    .ifPresent(cell -> paintHandle(geometry.x(cell) + geometry.cellWidth() + 1 - HANDLE_WIDTH, cell));
+        }
+    }
+
+    private Optional<Integer> endCell(AddressClaim claim, Ipv4 end) {
+        return map.cell(end)
+                .filter(geometry.viewport()::contains)
+                .filter(cell -> map.owner(cell).equals(Optional.of(claim.owner())));
+    }
+
+    private void paintHandle(double x, int cell) {
+        graphics.setFill(palette.colour(MapColourRole.CURSOR));
+        graphics.fillRoundRect(Math.max(0, x), geometry.y(cell), HANDLE_WIDTH, geometry.cellHeight(), 3, 3);
+    }
+
     private void paintCells() {
-        graphics.setFont(Font.font(Fonts.MONO, Math.min(NUMBER_FONT_SIZE, geometry.pitch() * 0.45)));
+        // Three digits are 1.8 em wide, so this leaves a clear space between neighbouring numbers.
+        double size = Math.min(geometry.pitchX() * 0.38, geometry.pitchY() * 0.6);
+        graphics.setFont(Font.font(Fonts.MONO, Math.clamp(size, MIN_NUMBER_FONT_SIZE, NUMBER_FONT_SIZE)));
         graphics.setTextAlign(TextAlignment.CENTER);
         for (AddressMap.Segment run : runs) {
             int to =
@@ -104,7 +129,7 @@ final class MapPainter {
 
     private void paintCell(AddressMap.Segment run, int index) {
         MapColourRole colour = run.conflict() ? MapColourRole.CONFLICT : MapPalette.roleOf(run);
-        double side = geometry.cellSize();
+
         double arc = geometry.gap() > 1 ? 6 : 2;
         boolean hollow =
                 run.owner().filter(owner -> HOLLOW.contains(owner.kind())).isPresent();
@@ -112,18 +137,17 @@ final class MapPainter {
             paintOutline(index, 1, MapColourRole.NETWORK, arc);
         } else {
             graphics.setFill(palette.colour(colour));
-            graphics.fillRoundRect(geometry.x(index), geometry.y(index), side, side, arc, arc);
+            graphics.fillRoundRect(
+                    geometry.x(index), geometry.y(index), geometry.cellWidth(), geometry.cellHeight(), arc, arc);
         }
         if (run.conflict()) {
             paintConflictCorner(index);
         }
-        if (colour != MapColourRole.FREE) {
-            graphics.setFill(palette.colour(hollow ? MapColourRole.ON_FREE : colour.foreground()));
-            graphics.fillText(
-                    String.valueOf(map.address(index).bits() & 255),
-                    geometry.x(index) + side / 2,
-                    geometry.y(index) + side / 2);
-        }
+        graphics.setFill(palette.colour(hollow ? MapColourRole.ON_FREE : colour.foreground()));
+        graphics.fillText(
+                String.valueOf(map.address(index).bits() & 255),
+                geometry.x(index) + geometry.cellWidth() / 2,
+                geometry.y(index) + geometry.cellHeight() / 2);
     }
 
     private void paintOutline(int index, double width, MapColourRole role, double arc) {
@@ -132,16 +156,16 @@ final class MapPainter {
         graphics.strokeRoundRect(
                 geometry.x(index) + width / 2,
                 geometry.y(index) + width / 2,
-                geometry.cellSize() - width,
-                geometry.cellSize() - width,
+                geometry.cellWidth() - width,
+                geometry.cellHeight() - width,
                 arc,
                 arc);
     }
 
     /** Marks a conflict with a contrasting corner, for users who cannot see red. */
     private void paintConflictCorner(int index) {
-        double size = Math.floor(geometry.cellSize() / 3);
-        double right = geometry.x(index) + geometry.cellSize() - 1;
+        double size = Math.floor(geometry.minPitch() / 3);
+        double right = geometry.x(index) + geometry.cellWidth() - 1;
         double top = geometry.y(index) + 1;
         graphics.setFill(palette.colour(MapColourRole.CONFLICT.foreground()));
         graphics.fillPolygon(new double[] {right - size, right, right}, new double[] {top, top, top + size}, 3);
@@ -149,7 +173,7 @@ final class MapPainter {
 
     private void paintRowLabels() {
         int rowStep = 1;
-        while (rowStep * geometry.pitch() < LABEL_HEIGHT) {
+        while (rowStep * geometry.pitchY() < LABEL_HEIGHT) {
             rowStep *= 2;
         }
         graphics.setFont(Font.font(Fonts.MONO, LABEL_FONT_SIZE));
@@ -158,7 +182,7 @@ final class MapPainter {
         for (int row = 0; row < geometry.viewport().grid().rows(); row += rowStep) {
             int first = geometry.viewport().first()
                     + row * geometry.viewport().grid().columns();
-            double middle = Math.max(geometry.y(first) + geometry.cellSize() / 2, LABEL_FONT_SIZE / 2);
+            double middle = Math.max(geometry.y(first) + geometry.cellHeight() / 2, LABEL_FONT_SIZE / 2);
             graphics.fillText(rowLabel(map.address(first)), geometry.left() - 8, middle);
         }
     }
@@ -166,7 +190,7 @@ final class MapPainter {
     /** Returns the trailing octets that distinguish the rows. */
     private String rowLabel(Ipv4 address) {
         String[] octets = address.toString().split("\\.", -1);
-        return geometry.viewport().isLargeSubnet() ? "." + octets[2] + "." + octets[3] : "." + octets[3];
+        return "." + octets[2] + "." + octets[3];
     }
 
     private void paintRangeLabels(Function<AddressOwner, String> name) {
@@ -174,7 +198,7 @@ final class MapPainter {
         graphics.setTextAlign(TextAlignment.CENTER);
         for (AddressMap.Segment run : runs) {
             run.owner()
-                    .filter(owner -> fullRowCount(run) * geometry.pitch() >= LABEL_HEIGHT)
+                    .filter(owner -> fullRowCount(run) * geometry.pitchY() >= LABEL_HEIGHT)
                     .ifPresent(owner -> paintRangeLabel(run, name.apply(owner)));
         }
     }
@@ -183,7 +207,7 @@ final class MapPainter {
     private void paintRangeLabel(AddressMap.Segment run, String name) {
         double width = TextMetrics.maxWidth(List.of(name), Fonts.TEXT, LABEL_FONT_SIZE + 1) + 12;
         if (width <= geometry.width()) {
-            double middle = geometry.top() + (firstFullRow(run) + fullRowCount(run) / 2.0) * geometry.pitch();
+            double middle = geometry.top() + (firstFullRow(run) + fullRowCount(run) / 2.0) * geometry.pitchY();
             graphics.setFill(palette.colour(MapPalette.roleOf(run)));
             graphics.fillRoundRect(geometry.left() + (geometry.width() - width) / 2, middle - 9, width, 18, 4, 4);
             graphics.setFill(palette.colour(MapPalette.roleOf(run).foreground()));

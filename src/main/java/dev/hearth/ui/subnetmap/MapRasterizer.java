@@ -42,7 +42,7 @@ final class MapRasterizer {
                 image == null || newWidth != width || newHeight != height ? allocate(newWidth, newHeight) : image;
         computeCellColours(runs, geometry.viewport(), palette);
         fillPixels(geometry, scale);
-        if (geometry.pitch() * scale < MIN_POINT_SIZE) {
+        if (geometry.minPitch() * scale < MIN_POINT_SIZE) {
             paintSingleAddresses(runs, geometry, palette, scale);
         }
         if (buffer != null) {
@@ -82,11 +82,11 @@ final class MapRasterizer {
     private void fillPixels(MapGeometry geometry, double scale) {
         int perRow = geometry.viewport().grid().columns();
         for (int x = 0; x < width; x++) {
-            columns[x] = cellIndexAt(x / scale, geometry, perRow);
+            columns[x] = cellIndexAt(x / scale, geometry.pitchX(), geometry.gap(), perRow);
         }
         int rows = geometry.viewport().grid().rows();
         for (int y = 0; y < height; y++) {
-            int row = cellIndexAt(y / scale, geometry, rows);
+            int row = cellIndexAt(y / scale, geometry.pitchY(), geometry.gap(), rows);
             int line = y * width;
             if (row < 0) {
                 Arrays.fill(pixels, line, line + width, 0);
@@ -105,9 +105,9 @@ final class MapRasterizer {
     }
 
     /** Returns the row or column at a position, or a negative value for a gap. */
-    private static int cellIndexAt(double position, MapGeometry geometry, int count) {
-        int index = Math.min((int) (position / geometry.pitch()), count - 1);
-        return position - index * geometry.pitch() >= geometry.cellSize() ? -1 : index;
+    private static int cellIndexAt(double position, double pitch, double gap, int count) {
+        int index = Math.min((int) (position / pitch), count - 1);
+        return position - index * pitch >= pitch - gap ? -1 : index;
     }
 
     private void paintSingleAddresses(
@@ -117,8 +117,8 @@ final class MapRasterizer {
             if (run.length() == 1
                     && run.owner().isPresent()
                     && geometry.viewport().contains(run.start())) {
-                int x = pointOrigin(geometry.x(run.start()) - geometry.left(), geometry.pitch(), scale, width, size);
-                int y = pointOrigin(geometry.y(run.start()) - geometry.top(), geometry.pitch(), scale, height, size);
+                int x = pointOrigin(geometry.x(run.start()) - geometry.left(), geometry.pitchX(), scale, width, size);
+                int y = pointOrigin(geometry.y(run.start()) - geometry.top(), geometry.pitchY(), scale, height, size);
                 int fill = palette.argb(run.conflict() ? MapColourRole.CONFLICT : MapPalette.roleOf(run));
                 for (int line = y; line < y + size; line++) {
                     Arrays.fill(pixels, line * width + x, line * width + x + size, fill);

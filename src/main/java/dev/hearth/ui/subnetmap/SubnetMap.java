@@ -160,12 +160,13 @@ public final class SubnetMap extends Region {
      * or too large to draw.
      *
      * @param respondingAddresses the addresses that responded to the scan
+     * @param occupied the planned addresses that another device uses, which are shown as conflicts
      */
-    public void show(Optional<AddressClaims> claims, Set<Ipv4> respondingAddresses) {
+    public void show(Optional<AddressClaims> claims, Set<Ipv4> respondingAddresses, Set<Ipv4> occupied) {
         Optional<State> previous = state;
         state = claims.filter(current -> current.subnet().prefix() >= AddressMap.MIN_PREFIX)
                 .map(current -> {
-                    AddressMap map = AddressMap.of(current);
+                    AddressMap map = AddressMap.of(current, occupied);
                     return new State(
                             current,
                             map,
@@ -230,7 +231,12 @@ public final class SubnetMap extends Region {
 
     private void paint() {
         state.ifPresentOrElse(
-                current -> layers.paint(current.map(), current.runs(), current.responding(), current.viewport()),
+                current -> layers.paint(
+                        current.map(),
+                        current.runs(),
+                        current.responding(),
+                        DraggedAddressRange.resizableRanges(current.claims()),
+                        current.viewport()),
                 layers::clear);
         zoom.set(state.map(current -> new ZoomState(
                         !current.viewport().isFullyZoomedIn(),

@@ -145,7 +145,7 @@ public final class MainWindow implements WindowActions {
         WizardSession practice = new WizardSession(homelab, environment, this);
         // Avoid building pages that will not be shown.
         practice.view().showIncrementally();
-        practiceStartup.enqueue(() -> practice.openNew(homelab.initialDraft()));
+        practiceStartup.enqueue(() -> practice.openNew(homelab.wizardDraft()));
         practiceStartup.enqueue(() -> leaveSession(() -> {
             setSession(practice);
             practice.view().applyCss();

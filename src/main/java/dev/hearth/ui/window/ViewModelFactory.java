@@ -59,7 +59,7 @@ public final class ViewModelFactory {
                 adapters.clusters(),
                 adapters.planFiles(),
                 useCases.runPlan(),
-                adapters::initialDraft);
+                adapters::wizardDraft);
     }
 
     public ForgetClusterViewModel forgetCluster(PageContext context) {

@@ -360,7 +360,7 @@ public final class WizardSession {
     }
 
     private void goToField(PageId page, FieldPath field) {
-        wizard.goToReached(page);
+        wizard.open(page);
         view.focus(field);
     }
 

@@ -26,9 +26,10 @@ public enum PageId {
     /** Returns the page that has a field, or empty for a field that exists only in plan files. */
     public static Optional<PageId> of(FieldPath field) {
         return switch (field.path().replaceAll("[.\\[].*", "")) {
-            case "name", "network" -> Optional.of(NETWORK);
+            case "name", "scope", "network" -> Optional.of(NETWORK);
+            case "advanced" -> Optional.of(NETWORK).filter(page -> field.path().equals("advanced.registries"));
             case "nodes", "ssh", "checks" -> Optional.of(NODES);
-            case "scope", "certificates", "services" -> Optional.of(CERTIFICATES);
+            case "certificates", "services" -> Optional.of(CERTIFICATES);
             case "git", "argo-cd" -> Optional.of(GIT);
             case "recovery" -> Optional.of(RECOVERY);
             case "review" -> Optional.of(REVIEW);

@@ -27,7 +27,7 @@ final class StepperView extends CachingVBox {
         int number = 1;
         for (PageId id : model.stepIds()) {
             StepperItem item = new StepperItem(id, number++, texts);
-            item.setOnAction(event -> model.goToReached(id));
+            item.setOnAction(event -> model.open(id));
             items.put(id, item);
             model.stateOf(id).addListener((observable, oldValue, newValue) -> refresh());
             model.page(id).summary().addListener((observable, oldValue, newValue) -> refresh());

@@ -103,13 +103,11 @@ public final class WizardViewModel {
 
     /**
      * Returns whether a problem is hidden until the user tries to continue. This applies to missing input, except for a
-     * missing secret on the Review page, because the dry run needed it. On the Recovery page it also applies to a
-     * missing backup location for the recovery kit, which the Review page warns about anyway.
+     * missing secret on the Review page, because the dry run needed it.
      */
     private boolean isHiddenUntilAttempt(Problem problem) {
-        return (MissingInputProblems.isMissingInput(problem)
-                        && !(current.get() == PageId.REVIEW && MissingInputProblems.isMissingSecret(problem)))
-                || (problem.code() == ProblemCode.KIT_KEPT_NOWHERE && current.get() == PageId.RECOVERY);
+        return MissingInputProblems.isMissingInput(problem)
+                && !(current.get() == PageId.REVIEW && MissingInputProblems.isMissingSecret(problem));
     }
 
     /** Changes whenever {@link #visibleProblems} may have changed although the page's problems have not. */
@@ -170,7 +168,7 @@ public final class WizardViewModel {
         Optional.ofNullable(problem.field())
                 .flatMap(PageId::of)
                 .filter(id -> pages.containsKey(id) && id != current.get())
-                .ifPresent(this::goToReached);
+                .ifPresent(this::open);
         attempted.add(current.get());
         currentPage().showProblems();
         revision.set(revision.get() + 1);
@@ -198,7 +196,7 @@ public final class WizardViewModel {
     }
 
     /** Goes to a page if {@link #canOpen} allows it and the current page can be left. */
-    public void goToReached(PageId id) {
+    public void open(PageId id) {
         if (canOpen(id) && currentPage().mayGoBack().getValue()) {
             show(id);
         }

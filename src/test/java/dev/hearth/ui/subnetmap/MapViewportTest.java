@@ -78,6 +78,6 @@ class MapViewportTest {
         assertEquals(OptionalInt.empty(), geometry.cellAt(geometry.left() + geometry.width() + 1, 50));
         assertEquals(geometry.viewport().last(), geometry.nearestCell(9_999, 9_999));
         assertEquals(geometry.viewport().first(), geometry.nearestCell(-5, -5));
-        assertFalse(geometry.pitch() >= 12);
+        assertFalse(geometry.minPitch() >= 12);
     }
 }

@@ -22,12 +22,14 @@ import java.util.stream.IntStream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
+import javafx.scene.paint.Color;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,12 +69,12 @@ class SubnetMapIT {
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Y);
         assertEquals("192.168.1.221-192.168.1.240", network().pool());
         Fx.run(() -> {
-            TextField gateway = (TextField) stage.getScene().lookup("#network-gateway");
-            gateway.requestFocus();
-            gateway.appendText("7");
+            TextField name = (TextField) stage.getScene().lookup("#name");
+            name.requestFocus();
+            name.appendText("7");
         });
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
-        assertEquals("192.168.1.1", network().gateway(), "a text field undoes its own input");
+        assertEquals("home", Fx.get(() -> window.session.draft().get().name()), "a text field undoes its own input");
         assertEquals("192.168.1.221-192.168.1.240", network().pool(), "nothing else changes");
     }
 
@@ -115,7 +117,7 @@ class SubnetMapIT {
         dragMouse("192.168.1.199");
         robot.press(KeyCode.SHIFT).type(KeyCode.RIGHT);
         Fx.run(() -> {
-            stage.getScene().lookup("#network-gateway").requestFocus();
+            stage.getScene().lookup("#name").requestFocus();
             map().requestFocus();
         });
         robot.type(KeyCode.LEFT).release(KeyCode.SHIFT);
@@ -211,6 +213,71 @@ class SubnetMapIT {
                                     + table.getColumns().get(1).getCellData(row))
                             .toList()
                             .subList(6, 9));
+        });
+    }
+
+    @Test
+    void marksOccupiedVipAsConflictUntilDeviceIsAccepted() {
+        adapters.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
+        open(UiSamples.draft());
+        Color planned = cellColour("192.168.1.200");
+
+        Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
+        assertEquals(Color.web("#cf222e"), cellColour("192.168.1.200"));
+        assertTrue(
+                Fx.get(() -> stage.getScene().lookup("#bar-vip").getStyleClass().contains("h-failed")));
+
+        Fx.run(() -> ((CheckBox) stage.getScene().lookup("#busy-192-168-1-200")).fire());
+        assertEquals(planned, cellColour("192.168.1.200"));
+    }
+
+    @Test
+    void resizesAndMovesRangeOnAddressBar() {
+        open(UiSamples.draft());
+
+        robot.drag(barPosition(198), MouseButton.PRIMARY)
+                .moveTo(barPosition(150))
+                .drop();
+        assertEquals("192.168.1.100-192.168.1.150", network().dhcp());
+
+        robot.drag(barPosition(210), MouseButton.PRIMARY)
+                .moveTo(barPosition(230))
+                .drop();
+        assertEquals("192.168.1.221-192.168.1.240", network().pool());
+    }
+
+    @Test
+    void fillsCardInLargeWindow() {
+        open(UiSamples.draft());
+        Fx.run(() -> {
+            stage.setWidth(1920);
+            stage.setHeight(1080);
+        });
+        Fx.await("the window is resized", () -> stage.getScene().getHeight() == 1080);
+        Screenshots.takeInBothThemes(stage, "network-large", window.session.view()::show);
+        Screenshots.settle(stage);
+
+        Point2D last = Fx.get(() -> map().centreOf(Ipv4.of("192.168.1.255")).orElseThrow());
+        assertTrue(last.getX() > 0.9 * map().getWidth() && last.getY() > 0.9 * map().getHeight(), last::toString);
+        assertTrue(
+                map().getWidth() > 1100 && map().getHeight() > 600,
+                () -> map().getLayoutBounds().toString());
+    }
+
+    private Point2D barPosition(int lastOctet) {
+        return Fx.get(() -> {
+            AddressBar bar = (AddressBar) stage.getScene().lookup("#address-bar");
+            return bar.localToScreen(bar.getWidth() * (lastOctet + 0.5) / 256, bar.getHeight() / 2);
+        });
+    }
+
+    /** Returns the colour of a cell, taken to the left of its number. */
+    private Color cellColour(String address) {
+        Screenshots.settle(stage);
+        return Fx.get(() -> {
+            Point2D centre = map().localToScene(map().centreOf(Ipv4.of(address)).orElseThrow());
+            return stage.getScene().snapshot(null).getPixelReader().getColor((int) centre.getX() - 14, (int)
+                    centre.getY());
         });
     }
 

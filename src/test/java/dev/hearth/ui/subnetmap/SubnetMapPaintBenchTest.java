@@ -44,7 +44,7 @@ class SubnetMapPaintBenchTest {
             Stage stage = Fx.get(
                     () -> Screenshots.show(Theme.LIGHT, new StackPane(map), Screenshots.WIDTH, Screenshots.HEIGHT));
             Screenshots.settle(stage);
-            double[] redraw = measure(round -> map.show(Optional.of(claims(nodes, round)), Set.of()));
+            double[] redraw = measure(round -> map.show(Optional.of(claims(nodes, round)), Set.of(), Set.of()));
             double[] repaint = measure(round -> map.zoom(false));
             int[] pixels = new int[Screenshots.WIDTH * Screenshots.HEIGHT];
             PixelBuffer<IntBuffer> buffer = new PixelBuffer<>(

@@ -34,6 +34,7 @@ class SubnetMapThemeIT {
             map.show(
                     Optional.of(AddressClaims.of(
                             new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))),
+                    Set.of(),
                     Set.of());
             Stage newStage = new Stage();
             newStage.setScene(new Scene(new StackPane(map), 480, 480));
@@ -62,6 +63,7 @@ class SubnetMapThemeIT {
             map.show(
                     Optional.of(AddressClaims.of(
                             new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))),
+                    Set.of(),
                     Set.of());
             return Screenshots.show(Theme.LIGHT, new StackPane(map), 480, 480);
         });

@@ -94,7 +94,7 @@ public final class Screenshots {
     private Screenshots() {}
 
     /** Returns whether this test run renders the scene. */
-    static boolean isRendered(String name) {
+    public static boolean isRendered(String name) {
         return !MODE.foldersFor(name).isEmpty();
     }
 

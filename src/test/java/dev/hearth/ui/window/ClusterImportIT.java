@@ -123,7 +123,7 @@ class ClusterImportIT {
         screenshot("welcome-adopted-alone", "#adoption-cancel");
         click("#adoption-next");
         assertEquals(PageId.CLUSTER, page());
-        Fx.run(() -> window.session.wizard().goToReached(PageId.NETWORK));
+        Fx.run(() -> window.session.wizard().open(PageId.NETWORK));
         screenshot("network-alone", "#name");
         assertEquals(
                 List.of(),

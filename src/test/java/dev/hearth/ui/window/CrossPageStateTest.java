@@ -74,17 +74,17 @@ class CrossPageStateTest {
         toReview();
         assertEquals(List.of(), openCheckCodes());
 
-        wizard.goToReached(PageId.NODES);
+        wizard.open(PageId.NODES);
         nodes.select(2);
         nodes.field("nodes.host").textProperty().set("192.168.1.77");
-        wizard.goToReached(PageId.REVIEW);
+        wizard.open(PageId.REVIEW);
         assertEquals(List.of(""), openCheckCodes(), "a different machine has not been checked");
         wizard.next();
         assertEquals(PageId.NODES, wizard.currentProperty().get(), "Next leads to the page where the checks are run");
 
         adapters.preflight = spec -> UiSamples.reportWithFindings();
         nodes.runPreflight(() -> {});
-        wizard.goToReached(PageId.REVIEW);
+        wizard.open(PageId.REVIEW);
         assertEquals(List.of("found"), openCheckCodes());
     }
 
@@ -92,9 +92,9 @@ class CrossPageStateTest {
     void doesNotUseMismatchedPassphrase() {
         adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
         toReview();
-        wizard.goToReached(PageId.RECOVERY);
+        wizard.open(PageId.RECOVERY);
         enterPassphrase("lantern-orbit-mussel-thirtene", STRONG_PASSPHRASE);
-        wizard.goToReached(PageId.REVIEW);
+        wizard.open(PageId.REVIEW);
         assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "this also applies to a resumed build");
         assertEquals(
                 Optional.empty(),
@@ -106,7 +106,7 @@ class CrossPageStateTest {
                 Optional.of(ProblemCode.PASSPHRASE_DIFFERS),
                 recovery.field("recovery.repeat").problemProperty().get().map(Problem::code));
         enterPassphrase(STRONG_PASSPHRASE, STRONG_PASSPHRASE);
-        wizard.goToReached(PageId.REVIEW);
+        wizard.open(PageId.REVIEW);
         wizard.next();
         assertTrue(draft.preparedProperty().get().isPresent());
     }

@@ -124,12 +124,11 @@ class KeyboardTourIT {
                 "name",
                 "nodes-host",
                 "ssh-user",
-                "ssh-port",
                 "ssh-login-key",
                 "ssh-key",
                 "ssh-sudo-password",
                 "ssh-sudo-secret",
-                "ssh-jump",
+                "ssh-advanced",
                 "adoption-cancel",
                 "adoption-next");
         assertFalse(keyboard.tabCycle().contains("welcome-new"));
@@ -151,18 +150,22 @@ class KeyboardTourIT {
     private void visitNetwork() {
         tour.awaitPage(PageId.NETWORK, "name");
         assertTabReachesFrameAnd(
-                "name",
+                "name", "scope-platform", "network-dhcp", "network-vip", "network-pool", "propose", "subnet-map");
+        keyboard.tabTo("scope-platform").press(KeyCode.RIGHT);
+        assertFalse(app.window().session().wizard().isApplicable(PageId.CERTIFICATES));
+        keyboard.press(KeyCode.LEFT).tabTo("network-advanced").press(KeyCode.SPACE);
+        Screenshots.settle(app.stage());
+        tour.assertTabReaches(
                 "network-subnet",
                 "network-gateway",
                 "network-dns",
-                "network-dhcp",
                 "network-reserved",
-                "network-vip",
-                "network-pool",
                 "network-traefik",
                 "network-api-name",
-                "propose",
-                "subnet-map");
+                "advanced-registries");
+        keyboard.press(KeyCode.SPACE);
+        Screenshots.settle(app.stage());
+        keyboard.tabTo("name");
         app.screenshotSmall("network-small");
 
         keyboard.tabTo("network-vip").replaceText("192.168.5.12").press(KeyCode.ENTER);
@@ -191,13 +194,14 @@ class KeyboardTourIT {
                 "add-node",
                 "nodes-name",
                 "nodes-host",
-                "nodes-address",
+                "nodes-advanced",
+                "check-later",
                 "nodes-role-server",
                 "test-connection",
                 "remove-node",
                 "preflight-run",
                 "ssh-user",
-                "ssh-port",
+                "ssh-advanced",
                 "ssh-login-password",
                 "ssh-password",
                 "ssh-sudo-password",
@@ -243,17 +247,12 @@ class KeyboardTourIT {
     }
 
     private void visitCertificates() {
-        tour.awaitPage(PageId.CERTIFICATES, "scope-platform");
+        tour.awaitPage(PageId.CERTIFICATES, "certificates-provider-route53");
         assertTabReachesFrameAnd(
-                "scope-platform", "certificates-provider-private-ca", "certificates-domain", "add-service");
-        keyboard.tabTo("certificates-provider-private-ca").press(KeyCode.RIGHT);
-        assertEquals(
-                "route53",
-                app.window().session().draft().get().platform().certificates().provider());
-        tour.assertTabReaches(
+                "add-service",
                 "certificates-provider-route53",
                 "certificates-domain",
-                "certificates-email",
+                "certificates-advanced",
                 "certificates-route53-access-key-id",
                 "certificates-credential",
                 "provider-page",
@@ -262,10 +261,6 @@ class KeyboardTourIT {
                 "provider-permission",
                 "provider-permission-copy",
                 "rehearse");
-        keyboard.tabTo("next").press(KeyCode.ENTER);
-        tour.awaitPage(PageId.CERTIFICATES, "certificates-route53-access-key-id");
-        keyboard.tabTo("certificates-domain").type("home.example.com");
-        keyboard.tabTo("certificates-provider-route53").press(KeyCode.LEFT);
         keyboard.tabTo("add-service").press(KeyCode.ENTER);
         assertEquals("services-name-0", keyboard.focusedId());
         keyboard.type("nas")
@@ -289,29 +284,19 @@ class KeyboardTourIT {
         app.screenshotSmall("certificates-small");
         keyboard.tabTo("remove-service-0").press(KeyCode.ENTER);
         assertEquals("add-service", keyboard.focusedId());
-        keyboard.tabTo("scope-platform").press(KeyCode.RIGHT);
-        assertEquals(false, app.window().session().wizard().isApplicable(PageId.RECOVERY));
-        keyboard.press(KeyCode.LEFT);
+        // Continue with the private CA, whose certificate the summary offers.
+        keyboard.tabTo("certificates-provider-route53").press(KeyCode.LEFT);
+        tour.awaitPage(PageId.CERTIFICATES, "certificates-provider-private-ca");
         keyboard.tabTo("next").press(KeyCode.ENTER);
     }
 
     private void visitGit() {
-        tour.awaitPage(PageId.GIT, "git-kind-none");
-        keyboard.press(KeyCode.RIGHT);
-        assertEquals(
-                "ssh", app.window().session().draft().get().platform().git().kind());
-        assertTabReachesFrameAnd(
-                "git-kind-ssh",
-                "git-place",
-                "git-branch",
-                "git-key",
-                "git-key-choose",
-                "git-test",
-                "deploy-key-show",
-                "argo-cd-high-availability-no");
-        keyboard.tabTo("next").press(KeyCode.ENTER);
-        tour.awaitPage(PageId.GIT, "git-place");
-        keyboard.type("git@git.home.arpa:ann/home.git");
+        tour.awaitPage(PageId.GIT, "git-kind-ssh");
+        assertTabReachesFrameAnd("git-kind-ssh", "git-place", "git-test", "deploy-key-show");
+        keyboard.tabTo("git-advanced").press(KeyCode.SPACE);
+        Screenshots.settle(app.stage());
+        tour.assertTabReaches("git-branch", "git-key", "git-key-choose", "argo-cd-high-availability-no");
+        keyboard.press(KeyCode.SPACE);
         keyboard.tabTo("deploy-key-show").press(KeyCode.ENTER);
         Fx.await(
                 "the deploy key is shown",
@@ -319,7 +304,7 @@ class KeyboardTourIT {
         tour.assertTabReaches("deploy-key", "deploy-key-copy");
         keyboard.tabTo("git-test").press(KeyCode.ENTER);
         tour.awaitHostKeyDialog();
-        tour.assertTabCycle("fingerprint-git.home.arpa", "host-key-refuse", "host-key-trust");
+        tour.assertTabCycle("fingerprint-git.example.com", "host-key-refuse", "host-key-trust");
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
         tour.awaitHostKeyDialogClosed("git-test");
         Fx.await(
@@ -340,19 +325,14 @@ class KeyboardTourIT {
     private void visitRecovery() {
         tour.awaitPage(PageId.RECOVERY, "recovery-passphrase");
         assertTabReachesFrameAnd(
-                "recovery-file",
-                "recovery-file-choose",
-                "recovery-passphrase",
-                "recovery-repeat",
-                "recovery-kept-at",
-                "recovery-restore-fold");
+                "recovery-file", "recovery-file-choose", "recovery-passphrase", "recovery-repeat", "recovery-advanced");
         keyboard.tabTo("recovery-passphrase")
                 .type("lantern-orbit-mussel-thirteen")
                 .press(KeyCode.ENTER);
         tour.awaitPage(PageId.RECOVERY, "recovery-repeat");
         keyboard.type("lantern-orbit-mussel-thirteen");
-        keyboard.tabTo("recovery-kept-at").type("desk");
-        keyboard.tabTo("recovery-restore-fold").press(KeyCode.SPACE);
+
+        keyboard.tabTo("recovery-advanced").press(KeyCode.SPACE);
         Screenshots.settle(app.stage());
         tour.assertTabReaches("recovery-restore", "recovery-restore-choose", "recovery-restore-passphrase");
         keyboard.tabTo("next").press(KeyCode.ENTER);

@@ -492,7 +492,7 @@ class PageStatesIT {
                     layOut(window);
                     click(window, "#open-home");
                 });
-        state.assertProblems(ProblemCode.SUDO_PASSWORD_MISSING, ProblemCode.KIT_KEPT_NOWHERE);
+        state.assertProblems(ProblemCode.SUDO_PASSWORD_MISSING);
         state.assertEnabled("review-go-nodes");
     }
 
@@ -616,7 +616,6 @@ class PageStatesIT {
                 window -> {
                     window.session.openNew(UiSamples.draft()
                             .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
-                    window.session.wizard().next();
                     window.session.wizard().next();
                     window.session.wizard().next();
                     prepare.accept(window);

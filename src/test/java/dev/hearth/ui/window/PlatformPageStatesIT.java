@@ -60,21 +60,22 @@ class PlatformPageStatesIT {
                 Platform.empty(),
                 adapters -> {},
                 window -> assertEquals(
-                        "home.arpa",
+                        "default: home.arpa",
                         ((TextInputControl) window.session.view().lookup("#certificates-domain")).getPromptText()));
     }
 
     @Test
-    void certificatesShowsControlPlaneOnlyScope() {
+    void skipsPlatformPagesForControlPlaneOnlyScope() {
         PageState state = screenshot(
-                "certificates-left-out",
-                PageId.CERTIFICATES,
+                "network-control-plane",
+                PageId.NETWORK,
                 Platform.empty().withScope("control-plane"),
                 adapters -> {},
                 window -> {});
         state.assertProblems();
-        state.assertDisabled("certificates-domain");
-        state.assertDisabled("add-service");
+        state.assertDisabled("step-certificates");
+        state.assertDisabled("step-git");
+        state.assertDisabled("step-recovery");
     }
 
     @Test
@@ -177,8 +178,8 @@ class PlatformPageStatesIT {
                     window.session
                             .draft()
                             .edit(draft -> draft.withNodes(draft.nodes().subList(0, 2)));
-                    window.session.wizard().goToReached(PageId.NODES);
-                    window.session.wizard().goToReached(PageId.REVIEW);
+                    window.session.wizard().open(PageId.NODES);
+                    window.session.wizard().open(PageId.REVIEW);
                     window.readyForScreenshot = () -> window.session.view().lookupAll(".h-muted").stream()
                             .anyMatch(label -> label instanceof Labeled labeled
                                     && labeled.getText().startsWith("14 changes"));
@@ -353,7 +354,7 @@ class PlatformPageStatesIT {
     @Test
     void recoveryShowsEmptyForm() {
         PageState state = screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), adapters -> {}, window -> {});
-        state.assertProblems(ProblemCode.FIELD_EMPTY, ProblemCode.KIT_KEPT_NOWHERE);
+        state.assertProblems(ProblemCode.FIELD_EMPTY);
     }
 
     @Test
@@ -368,11 +369,7 @@ class PlatformPageStatesIT {
                     type(window, "#recovery-repeat", "hearth12");
                     window.session.wizard().next();
                 });
-        state.assertProblems(
-                ProblemCode.PASSPHRASE_WEAK,
-                ProblemCode.PASSPHRASE_DIFFERS,
-                ProblemCode.FIELD_EMPTY,
-                ProblemCode.KIT_KEPT_NOWHERE);
+        state.assertProblems(ProblemCode.PASSPHRASE_WEAK, ProblemCode.PASSPHRASE_DIFFERS, ProblemCode.FIELD_EMPTY);
         state.assertStatus("recovery-strength-word", "h-failed");
     }
 

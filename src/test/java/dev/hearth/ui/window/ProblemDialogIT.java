@@ -70,8 +70,8 @@ class ProblemDialogIT {
             app.keyboard
                     .tabTo("welcome-new")
                     .press(KeyCode.SPACE)
-                    .tabTo("network-subnet")
-                    .replaceText("192.168.7.0/24");
+                    .tabTo("network-vip")
+                    .replaceText("192.168.5.77");
             Fx.await("the save failure is shown", () -> app.scene().lookup("#unsaved") != null);
             // Tab scrolls to the focused control using the positions from the last layout.
             Screenshots.settle(app.stage());
@@ -82,12 +82,12 @@ class ProblemDialogIT {
             assertCloseIsGuarded(app, stick);
             try (Stream<Path> files = Files.list(stick)) {
                 assertEquals(
-                        "192.168.7.0/24",
+                        "192.168.5.77",
                         fullDisk.planFiles()
                                 .read(files.findFirst().orElseThrow())
                                 .draft()
                                 .network()
-                                .subnet());
+                                .vip());
             }
             fullDisk.store.problem = Optional.empty();
             Fx.run(() -> app.window().session().save());

@@ -299,12 +299,12 @@ class WizardJourneyTest {
     @Test
     void marksLaterPagesStaleAndKeepsTheirInput() {
         toReview();
-        wizard.goToReached(PageId.NETWORK);
+        wizard.open(PageId.NETWORK);
         network.field("network.vip").textProperty().set("192.168.1.230");
         assertEquals(PageStatus.STALE, wizard.stateOf(PageId.NODES).get());
         assertEquals(PageStatus.STALE, wizard.stateOf(PageId.REVIEW).get());
         assertEquals(3, draft.get().nodes().size());
-        wizard.goToReached(PageId.NODES);
+        wizard.open(PageId.NODES);
         assertEquals(PageStatus.VALID, wizard.stateOf(PageId.NODES).get());
     }
 
@@ -313,7 +313,7 @@ class WizardJourneyTest {
         review.setPreflightBlocker(nodes.preflight()::findBlocker);
         draft.set(UiSamples.draft());
 
-        wizard.goToReached(PageId.REVIEW);
+        wizard.open(PageId.REVIEW);
         assertEquals(PageId.REVIEW, wizard.currentProperty().get());
 
         wizard.next();
@@ -342,7 +342,7 @@ class WizardJourneyTest {
         int dryRuns = adapters.prepareCount;
         draft.keychainStateProperty().set(new KeychainState(true, 1, Optional.empty()));
         assertEquals(dryRuns + 1, adapters.prepareCount);
-        wizard.goToReached(PageId.NETWORK);
+        wizard.open(PageId.NETWORK);
         draft.keychainStateProperty().set(new KeychainState(true, 2, Optional.empty()));
         assertEquals(dryRuns + 1, adapters.prepareCount, "no dry run starts while the Review page is hidden");
     }
@@ -470,16 +470,18 @@ class WizardJourneyTest {
     }
 
     @Test
-    void reviewWarnsAboutKitWithoutBackupLocationButDoesNotBlock() {
+    void asksForKitBackupLocationOnlyOnceKitExists() {
+        RecoveryViewModel recovery = new ViewModelFactory(adapters).recovery(context);
         toReview();
-        assertEquals(
-                List.of(ProblemCode.KIT_KEPT_NOWHERE),
-                review.problems().getValue().stream().map(Problem::code).toList());
-        wizard.next();
-        assertTrue(draft.preparedProperty().get().isPresent());
-        draft.edit(current -> current.withPlatform(
-                current.platform().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", ""))));
         assertEquals(List.of(), review.problems().getValue());
+        assertEquals(
+                List.of(ProblemCode.FIELD_EMPTY),
+                recovery.problems().getValue().stream().map(Problem::code).toList());
+
+        recovery.markClusterExists();
+        assertEquals(
+                ProblemCode.KIT_KEPT_NOWHERE,
+                recovery.problems().getValue().getLast().code());
     }
 
     @Test

@@ -9,9 +9,8 @@ import dev.hearth.ui.wizard.PageId;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Clicks through Practice mode from the first page to the last, accepting the defaults. */
+/** Clicks through Practice mode from the first page to the last, without typing anything. */
 final class WizardWalkthrough {
-    private static final String PASSPHRASE = "lantern-orbit-mussel-thirteen";
 
     private final AppFixture app;
     private final MouseDriver mouse;
@@ -35,12 +34,8 @@ final class WizardWalkthrough {
         mouse.click("host-key-trust");
         leavePage(PageId.CERTIFICATES, "next");
         leavePage(PageId.GIT, "next");
-        awaitPage(PageId.RECOVERY);
-        for (String field : List.of("recovery-passphrase", "recovery-repeat")) {
-            mouse.click(field);
-            app.keyboard.type(PASSPHRASE);
-        }
-        mouse.click("next");
+        mouse.click("host-key-trust");
+        leavePage(PageId.RECOVERY, "next");
         awaitPage(PageId.REVIEW);
         Fx.await(
                 "the dry run has finished",

@@ -19,13 +19,7 @@ final class CertificateFields {
 
     CertificateFields(DraftModel model) {
         this.model = model;
-        fields.put(
-                "scope",
-                FieldModel.at(
-                        model,
-                        "scope",
-                        draft -> draft.platform().scope(),
-                        (draft, text) -> draft.withPlatform(draft.platform().withScope(text))));
+
         addField(
                 "provider",
                 Certificates::provider,

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.AdvancedSection;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
@@ -21,75 +22,90 @@ final class CertificateIssuerCard extends CachingVBox {
     private final Texts texts;
     private final List<TextRow> rows = new ArrayList<>();
     private final Card card;
+    private final ChoiceRow issuer;
+    private final AdvancedSection advanced;
 
     CertificateIssuerCard(CertificatesViewModel model, Texts texts) {
         this.model = model;
         this.texts = texts;
         card = new Card(Icon.CERTIFICATE, texts.get("certificates.title"));
         card.setSpacing(9);
-        card.getChildren()
-                .add(new ChoiceRow(
-                                model.field("certificates.provider"),
-                                "certificates.provider",
-                                texts,
-                                DnsProviderOption.ALL.stream()
-                                        .map(DnsProviderOption::id)
-                                        .toArray(String[]::new))
-                        .withLabelAbove());
-        addTextRow("certificates.domain", provider -> true);
-        addTextRow("certificates.email", provider -> provider != DnsProviderOption.PRIVATE_CA);
-        addTextRow("certificates.route53.access-key-id", provider -> provider == DnsProviderOption.ROUTE53);
-        addTextRow("certificates.rfc2136.server", provider -> provider == DnsProviderOption.RFC2136);
-        addTextRow("certificates.rfc2136.key-name", provider -> provider == DnsProviderOption.RFC2136);
-        addConditionalRow(
-                new ChoiceRow(
-                        model.field("certificates.rfc2136.algorithm"),
-                        "certificates.rfc2136.algorithm",
+        issuer = new ChoiceRow(
+                        model.field("certificates.provider"),
+                        "certificates.provider",
                         texts,
-                        "hmac-sha512",
-                        "hmac-sha256"),
-                provider -> provider == DnsProviderOption.RFC2136);
-        add(
-                TextRow.secret(model.field(CertificatesViewModel.CREDENTIAL), CertificatesViewModel.CREDENTIAL, texts),
-                provider -> provider != DnsProviderOption.PRIVATE_CA);
-        addConditionalRow(
-                new KeychainCheckBox("certificates", model.draft(), texts),
-                provider -> provider != DnsProviderOption.PRIVATE_CA);
-        addTextRow("certificates.route53.zone", provider -> provider == DnsProviderOption.ROUTE53);
-        addTextRow("certificates.route53.region", provider -> provider == DnsProviderOption.ROUTE53);
+                        DnsProviderOption.ALL.stream()
+                                .map(DnsProviderOption::id)
+                                .toArray(String[]::new))
+                .withLabelAbove();
+        Predicate<DnsProviderOption> acme = provider -> provider != DnsProviderOption.PRIVATE_CA;
+        Predicate<DnsProviderOption> route53 = provider -> provider == DnsProviderOption.ROUTE53;
+        Predicate<DnsProviderOption> rfc2136 = provider -> provider == DnsProviderOption.RFC2136;
+        TextRow credential = TextRow.secret(
+                        model.field(CertificatesViewModel.CREDENTIAL), CertificatesViewModel.CREDENTIAL, texts)
+                .requiredUnlessProvided(model.credentialProvided());
+        rows.add(credential);
+        advanced = new AdvancedSection("certificates", texts);
+        card.getChildren()
+                .addAll(
+                        issuer,
+                        textRow("certificates.domain")
+                                .requiredWhen(model.providerProperty().map(acme::test))
+                                .withDefault(model.providerProperty()
+                                        .map(provider -> acme.test(provider) ? "" : PlatformSpec.HOME_DOMAIN)),
+                        shownFor(
+                                route53,
+                                textRow("certificates.route53.access-key-id").required()),
+                        shownFor(rfc2136, textRow("certificates.rfc2136.server").required()),
+                        shownFor(
+                                rfc2136,
+                                textRow("certificates.rfc2136.key-name").required()),
+                        shownFor(acme, credential),
+                        shownFor(acme, new KeychainCheckBox("certificates", model.draft(), texts)),
+                        shownFor(acme, advanced));
+        addAdvanced("certificates.email", acme);
+        addAdvanced("certificates.route53.zone", route53);
+        addAdvanced("certificates.route53.region", route53);
+        ChoiceRow algorithm = new ChoiceRow(
+                model.field("certificates.rfc2136.algorithm"),
+                "certificates.rfc2136.algorithm",
+                texts,
+                "hmac-sha512",
+                "hmac-sha256");
+        advanced.addOptional(shownFor(rfc2136, algorithm), algorithm.model());
         getChildren().add(card);
+    }
+
+    void focusFirst() {
+        issuer.focusSelected();
     }
 
     boolean focus(FieldPath field) {
         for (TextRow row : rows) {
             if (row.isVisible() && row.model().field().equals(field)) {
-                row.input().requestFocus();
+                row.focus();
                 return true;
             }
         }
         return false;
     }
 
-    private void addTextRow(String key, Predicate<DnsProviderOption> visibleFor) {
+    private TextRow textRow(String key) {
         boolean proportionalFont = key.equals("certificates.email");
         TextRow row = new TextRow(model.field(key), key, texts, proportionalFont ? "h-name" : "h-mono").compact();
-        if (key.equals("certificates.domain")) {
-            row.withDefault(model.providerProperty()
-                    .map(provider -> provider == DnsProviderOption.PRIVATE_CA ? PlatformSpec.HOME_DOMAIN : ""));
-        }
-        add(row, visibleFor);
-    }
-
-    private void add(TextRow row, Predicate<DnsProviderOption> visibleFor) {
         rows.add(row);
-        addConditionalRow(row, visibleFor);
+        return row;
     }
 
-    private void addConditionalRow(Region row, Predicate<DnsProviderOption> visibleFor) {
+    private void addAdvanced(String key, Predicate<DnsProviderOption> visibleFor) {
+        advanced.addOptional(shownFor(visibleFor, textRow(key)), model.field(key));
+    }
+
+    private Region shownFor(Predicate<DnsProviderOption> visibleFor, Region row) {
         row.visibleProperty().bind(model.providerProperty().map(visibleFor::test));
         if (!row.managedProperty().isBound()) {
             row.managedProperty().bind(row.visibleProperty());
         }
-        card.getChildren().add(row);
+        return row;
     }
 }

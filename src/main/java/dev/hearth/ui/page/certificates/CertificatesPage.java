@@ -4,29 +4,22 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
-import dev.hearth.ui.control.Card;
-import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.EscapeKeyHandler;
-import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
-import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.InstantSource;
-import java.util.List;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * The Certificates page: the installation scope (control plane only or full platform) and domain settings on the left,
- * instructions and a test for the DNS credentials on the right.
+ * The Certificates page: the issuer and domain settings on the left, instructions and a test for the DNS credentials on
+ * the right.
  */
 public final class CertificatesPage implements WizardPage {
     /** Minimum width in pixels at which the form and the instructions are shown side by side. */
@@ -36,23 +29,16 @@ public final class CertificatesPage implements WizardPage {
     private final CertificateIssuerCard names;
     private final ExternalServicesCard services;
     private final DnsCredentialTestCard credentialTest;
-    private final ChoiceRow scope;
+
     private final Region view;
 
     public CertificatesPage(CertificatesViewModel model, Texts texts, InstantSource clock, DesktopIntegration desktop) {
         this.model = model;
-        scope = new ChoiceRow(model.field("scope"), "scope", texts, "platform", "control-plane");
-        Label scopeHint = Labels.wrapping("", "h-muted", "h-small");
-        scopeHint
-                .textProperty()
-                .bind(model.platformEnabledProperty()
-                        .map(wanted -> texts.get(wanted ? "scope.platform.what" : "scope.control-plane.what")));
-        Card scopeCard = new Card(Icon.CLUSTER, texts.get("scope.title"), scope, scopeHint);
-        scopeCard.setSpacing(8);
+
         names = new CertificateIssuerCard(model, texts);
         services = new ExternalServicesCard(model.services(), texts);
         credentialTest = new DnsCredentialTestCard(model, texts, clock);
-        VBox left = new CachingVBox(16, scopeCard, names, services);
+        VBox left = new CachingVBox(16, names, services);
         DnsCredentialHelpCard guide = new DnsCredentialHelpCard(model, texts, desktop);
         VBox right = new CachingVBox(16, guide, credentialTest);
         left.setPrefWidth(560);
@@ -60,11 +46,7 @@ public final class CertificatesPage implements WizardPage {
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        // Disable these cards for a control-plane-only installation instead of hiding them, because their values are
-        // kept.
-        for (Node part : List.of(names, services, right)) {
-            part.disableProperty().bind(model.platformEnabledProperty().map(wanted -> !wanted));
-        }
+
         view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
         EscapeKeyHandler.install(view, model.credentialTest()::stop);
     }
@@ -89,12 +71,8 @@ public final class CertificatesPage implements WizardPage {
         }
     }
 
-    /** Focuses the selected installation scope. */
     @Override
     public void focusFirst() {
-        scope.lookupAll(".toggle-button").stream()
-                .filter(pill -> pill instanceof ToggleButton button && button.isSelected())
-                .findFirst()
-                .ifPresent(Node::requestFocus);
+        names.focusFirst();
     }
 }

@@ -19,12 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
-/**
- * Edits the installation scope, the domain and the certificate issuer. Values entered for options that are not selected
- * are kept.
- */
+/** Edits the domain and the certificate issuer. Values entered for options that are not selected are kept. */
 public final class CertificatesViewModel implements PageModel {
     static final String CREDENTIAL = "certificates.credential";
     private final PageContext context;
@@ -33,6 +31,7 @@ public final class CertificatesViewModel implements PageModel {
     private final DnsCredentialInput credentials;
     private final DnsCredentialTestViewModel credentialTest;
     private final ExternalServicesViewModel services;
+    private final SimpleBooleanProperty credentialProvided = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<DnsProviderOption> provider =
             new ReadOnlyObjectWrapper<>(DnsProviderOption.PRIVATE_CA);
@@ -81,11 +80,9 @@ public final class CertificatesViewModel implements PageModel {
     @Override
     public ObservableValue<String> summary() {
         return model.draftProperty()
-                .map(draft -> !isPlatformEnabled()
-                        ? context.texts().get("certificates.scope.summary")
-                        : draft.platform().certificates().domain().isBlank()
-                                ? PlatformSpec.HOME_DOMAIN
-                                : draft.platform().certificates().domain().strip());
+                .map(draft -> draft.platform().certificates().domain().isBlank()
+                        ? PlatformSpec.HOME_DOMAIN
+                        : draft.platform().certificates().domain().strip());
     }
 
     @Override
@@ -108,10 +105,7 @@ public final class CertificatesViewModel implements PageModel {
         fields.values().forEach(FieldModel::reload);
     }
 
-    /**
-     * Returns the field at a path: {@code scope} or {@code certificates.<key>}. The secret is
-     * {@code certificates.credential}.
-     */
+    /** Returns the field at a path: {@code certificates.<key>}. The secret is {@code certificates.credential}. */
     public FieldModel field(String path) {
         return Objects.requireNonNull(fields.get(path), path);
     }
@@ -133,7 +127,13 @@ public final class CertificatesViewModel implements PageModel {
         return model.get().platform().isEnabled();
     }
 
-    ObservableValue<Boolean> platformEnabledProperty() {
+    /** Whether a credential is available although none was typed, for example from the keychain. */
+    ObservableValue<Boolean> credentialProvided() {
+        return credentialProvided;
+    }
+
+    @Override
+    public ObservableValue<Boolean> applicable() {
         return model.draftProperty().map(draft -> isPlatformEnabled());
     }
 
@@ -192,8 +192,10 @@ public final class CertificatesViewModel implements PageModel {
     }
 
     private void recompute() {
-        List<Problem> found = new ArrayList<>(model.problems(
-                path -> path.equals("scope") || path.startsWith("certificates.") || path.startsWith("services[")));
+        credentialProvided.set(credentials.find().isPresent()
+                && credentials.enteredText(provider.get()).isEmpty());
+        List<Problem> found = new ArrayList<>(
+                model.problems(path -> path.startsWith("certificates.") || path.startsWith("services[")));
         found.addAll(findMissingCredential());
         if (isPlatformEnabled()) {
             found.addAll(credentialTest.problems());

@@ -5,11 +5,9 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
-import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.IconText;
-import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
 import dev.hearth.ui.fx.Icon;
@@ -34,23 +32,14 @@ public final class GitPage implements WizardPage {
     private final GitViewModel model;
     private final RepositoryCard repository;
     private final GitConnectionTestCard connectionTest;
-    private final ChoiceRow highAvailability;
+
     private final DialogOverlay view;
 
     public GitPage(GitViewModel model, Texts texts, InstantSource clock, DesktopIntegration desktop) {
         this.model = model;
         repository = new RepositoryCard(model, texts, desktop);
         connectionTest = new GitConnectionTestCard(model, texts, clock, repository::focusLocation);
-        highAvailability = new ChoiceRow(
-                model.field(GitViewModel.HIGH_AVAILABILITY), GitViewModel.HIGH_AVAILABILITY, texts, "no", "yes");
-        Card argoCdCard = new Card(
-                Icon.CLUSTER,
-                texts.get("git.argo.title"),
-                highAvailability,
-                Labels.wrapping(texts.get("git.argo.what"), "h-muted", "h-small"));
-        argoCdCard.setSpacing(8);
-        argoCdCard.visibleProperty().bind(model.offersHighAvailability());
-        argoCdCard.managedProperty().bind(argoCdCard.visibleProperty());
+
         Card writesCard = new Card(
                 Icon.SHIELD,
                 texts.get("git.writes.title"),
@@ -63,7 +52,7 @@ public final class GitPage implements WizardPage {
         writesCard.setId("git-writes");
         writesCard.visibleProperty().bind(model.kind().map(kind -> kind != RepositoryKind.NONE));
         writesCard.managedProperty().bind(writesCard.visibleProperty());
-        VBox left = new CachingVBox(16, repository, connectionTest, argoCdCard);
+        VBox left = new CachingVBox(16, repository, connectionTest);
         VBox right = new CachingVBox(16, new DeployKeyCard(model, texts, desktop), writesCard);
         left.setPrefWidth(560);
         left.setMinWidth(480);
@@ -88,9 +77,7 @@ public final class GitPage implements WizardPage {
 
     @Override
     public void focus(FieldPath field) {
-        if (field.path().equals(GitViewModel.HIGH_AVAILABILITY)) {
-            highAvailability.lookupAll(".toggle-button").stream().findFirst().ifPresent(Node::requestFocus);
-        } else if (!repository.focus(field)) {
+        if (!repository.focus(field)) {
             repository.focusFirst();
         }
     }

@@ -12,6 +12,7 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,13 @@ final class AddressConflictsCard extends CachingVBox {
         model.claimsProperty().addListener((observable, oldValue, newValue) -> show());
         model.noFreeAddressesProperty().addListener((observable, oldValue, newValue) -> show());
         model.scan().addressesInUseProperty().addListener((observable, oldValue, newValue) -> show());
+        model.offlineProperty().subscribe(this::show);
+        model.scan().occupancy().subscribe(this::show);
+        model.scan().stateProperty().addListener((observable, oldValue, newValue) -> {
+            if (!oldValue.lastScan().equals(newValue.lastScan())) {
+                show();
+            }
+        });
         model.scan().vendorsProperty().addListener((observable, oldValue, newValue) -> updateDeviceLabels());
         show();
     }
@@ -68,13 +76,19 @@ final class AddressConflictsCard extends CachingVBox {
         List<AddressConflict> conflicts = model.conflicts().getValue();
         rows.getChildren().clear();
         deviceCheckBoxes.clear();
+        boolean unverified = model.offlineProperty().get() || model.scan().isScanInconclusive();
+        if (unverified) {
+            String key = model.offlineProperty().get() ? "network.offline" : "network.no-response";
+            rows.getChildren().add(problemRow("network", Icon.WARNING, "h-warn", texts.get(key)));
+        }
         if (model.noFreeAddressesProperty().getValue()) {
-            rows.getChildren().add(row(Icon.WARNING, "h-warn", texts.get("network.no-room")));
+            rows.getChildren().add(problemRow("no-room", Icon.WARNING, "h-warn", texts.get("network.no-room")));
         }
         for (AddressConflict conflict : conflicts) {
             boolean blocks = conflict.code() != AddressConflictCode.POOL_TOO_SMALL;
             rows.getChildren()
-                    .add(row(
+                    .add(problemRow(
+                            "conflict-" + conflicts.indexOf(conflict),
                             blocks ? Icon.ERROR : Icon.WARNING,
                             blocks ? "h-failed" : "h-warn",
                             labels.describeConflict(conflict)));
@@ -85,7 +99,7 @@ final class AddressConflictsCard extends CachingVBox {
                 .forEach(usage -> rows.getChildren().add(inUseRow(usage)));
         boolean anyForeign =
                 model.scan().addressesInUseProperty().get().stream().anyMatch(usage -> !usage.areAllOwned());
-        if (conflicts.isEmpty() && model.plan().isPresent() && !anyForeign) {
+        if (conflicts.isEmpty() && model.plan().isPresent() && !anyForeign && !unverified) {
             rows.getChildren().add(row(Icon.OK, "h-done", texts.get("network.no-conflicts")));
         } else if (conflicts.isEmpty() && model.plan().isEmpty()) {
             rows.getChildren().add(row(Icon.PENDING, "h-muted", texts.get("network.incomplete")));
@@ -102,10 +116,14 @@ final class AddressConflictsCard extends CachingVBox {
         String message = texts.get("network.busy", Map.of("owner", labels.ownerLabel(usage.owner())));
         VBox box = new CachingVBox(
                 4,
-                row(
-                        usage.areAllOwned() ? Icon.INFO : Icon.WARNING,
-                        usage.areAllOwned() ? "h-running" : "h-warn",
-                        message));
+                ProblemViews.withCopyButton(
+                        row(
+                                usage.areAllOwned() ? Icon.INFO : Icon.WARNING,
+                                usage.areAllOwned() ? "h-running" : "h-warn",
+                                message),
+                        "problem-in-use-" + usage.owner().kind().id() + "-copy",
+                        () -> (message + "\n" + usage.describeForeignDevices()).strip(),
+                        texts));
         usage.devices()
                 .forEach(sighting -> box.getChildren().add(indented(ownDeviceCheckBox(usage, sighting, message))));
         return box;
@@ -157,7 +175,11 @@ final class AddressConflictsCard extends CachingVBox {
         return !advice.requiresChange() ? "keep" : nodesInRange ? "nodes" : "change";
     }
 
-    private static Node row(Icon icon, String style, String text) {
+    private Node problemRow(String id, Icon icon, String style, String text) {
+        return ProblemViews.withCopyButton(row(icon, style, text), "problem-" + id + "-copy", () -> text, texts);
+    }
+
+    private static HBox row(Icon icon, String style, String text) {
         var label = Labels.wrapping(text);
         HBox.setHgrow(label, Priority.ALWAYS);
         HBox row = new HBox(10, icon.create(style), label);

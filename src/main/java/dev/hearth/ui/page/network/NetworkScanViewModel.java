@@ -145,6 +145,21 @@ public final class NetworkScanViewModel {
         return addressesInUse.getReadOnlyProperty();
     }
 
+    /** Returns the planned addresses that are used by a device that the user has not marked as their own. */
+    Set<Ipv4> occupiedAddresses() {
+        return addressesInUse.get().stream()
+                .flatMap(usage -> usage.devices().stream()
+                        .map(DiscoveredDevice::address)
+                        .filter(address -> !usage.ownAddresses().contains(address)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a scan has finished without any response, not even from the router. It then proves nothing. */
+    boolean isScanInconclusive() {
+        return state.get().lastScan().isPresent()
+                && model.occupancyProperty().get().devices().isEmpty();
+    }
+
     /** The devices found by the workstation or by nodes. */
     public ObservableValue<NetworkScanResult> occupancy() {
         return model.occupancyProperty();

@@ -35,13 +35,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
-/** Edits the address plan, and keeps its input fields and the address ranges on the subnet map in sync. */
+/**
+ * Edits the cluster name, the scope and the address plan, and keeps its input fields and the address ranges on the
+ * subnet map in sync.
+ */
 public final class NetworkViewModel implements PageModel {
+    static final String REGISTRIES = "advanced.registries";
+
     private final PageContext context;
     private final LocalNetwork localNetwork;
     private final DraftModel model;
@@ -51,6 +58,7 @@ public final class NetworkViewModel implements PageModel {
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<AddressClaims>> claims = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final SimpleBooleanProperty noFreeAddresses = new SimpleBooleanProperty(false);
+    private final ReadOnlyBooleanWrapper offline = new ReadOnlyBooleanWrapper();
     private final NetworkScanViewModel scan;
     private final DhcpLeaseCheck router;
     private List<LocalInterface> interfaces = List.of();
@@ -61,9 +69,14 @@ public final class NetworkViewModel implements PageModel {
         this.localNetwork = localNetwork;
         this.context = context;
         this.model = context.draft();
-        this.remarks = model.reportedProblems(path -> path.startsWith("network."));
+        this.remarks = model.reportedProblems(NetworkViewModel::isNetworkField);
         this.fields = List.of(
                 FieldModel.at(model, "name", ClusterDraft::name, ClusterDraft::withName),
+                FieldModel.at(
+                        model,
+                        "scope",
+                        draft -> draft.platform().scope(),
+                        (draft, text) -> draft.withPlatform(draft.platform().withScope(text))),
                 networkField("subnet", ClusterDraft.Network::subnet, NetworkDraftEdits::withSubnet),
                 networkField("gateway", ClusterDraft.Network::gateway, NetworkDraftEdits::withGateway),
                 networkField("dns", ClusterDraft.Network::dns, NetworkDraftEdits::withDns),
@@ -72,7 +85,12 @@ public final class NetworkViewModel implements PageModel {
                 networkField("vip", ClusterDraft.Network::vip, NetworkDraftEdits::withVip),
                 networkField("pool", ClusterDraft.Network::pool, NetworkDraftEdits::withPool),
                 networkField("traefik", ClusterDraft.Network::traefik, NetworkDraftEdits::withTraefik),
-                networkField("api-name", ClusterDraft.Network::apiName, NetworkDraftEdits::withApiName));
+                networkField("api-name", ClusterDraft.Network::apiName, NetworkDraftEdits::withApiName),
+                FieldModel.at(
+                        model,
+                        REGISTRIES,
+                        NetworkDraftEdits::dockerHubMirrors,
+                        NetworkDraftEdits::withDockerHubMirrors));
         this.history = new UndoHistory<>(
                 model,
                 draft -> new UndoState(
@@ -87,6 +105,12 @@ public final class NetworkViewModel implements PageModel {
         claims.addListener((observable, oldValue, newValue) -> noFreeAddresses.set(false));
         this.scan = new NetworkScanViewModel(context, claims, history, networkScanner, macVendors);
         this.router = new DhcpLeaseCheck(context, claims, networkScanner);
+        // The connection may have come or gone since the page was opened.
+        scan.stateProperty().addListener((observable, oldValue, newValue) -> {
+            if (newValue.isScanning() && !oldValue.isScanning()) {
+                detectInterfaces();
+            }
+        });
         recompute();
     }
 
@@ -124,13 +148,27 @@ public final class NetworkViewModel implements PageModel {
     /** Detects the workstation's network interfaces once per draft, and fills in the form if it is empty. */
     @Override
     public void onEnter() {
-        if (!interfacesRequested) {
+        if (!interfacesRequested || offline.get()) {
             interfacesRequested = true;
-            context.background().execute(() -> {
-                List<LocalInterface> detected = localNetwork.interfaces();
-                context.ui().execute(() -> onInterfacesDetected(detected));
-            });
+            detectInterfaces();
         }
+    }
+
+    private void detectInterfaces() {
+        context.background().execute(() -> {
+            List<LocalInterface> detected = localNetwork.interfaces();
+            context.ui().execute(() -> onInterfacesDetected(detected));
+        });
+    }
+
+    /** Whether this computer has no IPv4 network connection at all. */
+    public ReadOnlyBooleanProperty offlineProperty() {
+        return offline.getReadOnlyProperty();
+    }
+
+    /** Whether all components are installed, as opposed to the control plane only. */
+    ObservableValue<Boolean> platformEnabled() {
+        return model.draftProperty().map(draft -> draft.platform().isEnabled());
     }
 
     @Override
@@ -284,6 +322,7 @@ public final class NetworkViewModel implements PageModel {
 
     private void onInterfacesDetected(List<LocalInterface> detected) {
         interfaces = detected;
+        offline.set(detected.isEmpty());
         if (model.get().network().equals(ClusterDraft.Network.empty()) && !detected.isEmpty()) {
             LocalInterface first = detected.getFirst();
             String gateway = first.gateway() == null ? "" : first.gateway().toString();
@@ -307,9 +346,16 @@ public final class NetworkViewModel implements PageModel {
         return interfaces.stream().map(LocalInterface::address).filter(inside).findFirst();
     }
 
+    private static boolean isNetworkField(String path) {
+        return path.startsWith("network.");
+    }
+
     private void recomputeProblems() {
         List<String> order = fields.stream().map(field -> field.field().path()).toList();
-        problems.set(model.problems(path -> path.equals("name") || path.startsWith("network.")).stream()
+        problems.set(model
+                .problems(path ->
+                        path.equals("name") || path.equals("scope") || path.equals(REGISTRIES) || isNetworkField(path))
+                .stream()
                 .sorted(Comparator.comparingInt(problem ->
                         order.indexOf(Objects.requireNonNull(problem.field()).path())))
                 .toList());

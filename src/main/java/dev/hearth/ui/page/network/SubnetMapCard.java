@@ -10,16 +10,17 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.ResponsiveColumns;
 import dev.hearth.ui.control.SegmentedControl;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.subnetmap.AddressBar;
 import dev.hearth.ui.subnetmap.SubnetMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import javafx.beans.binding.Bindings;
+import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -28,19 +29,24 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
-/** The subnet map with its legend and a description of the address under the pointer or keyboard cursor. */
+/**
+ * The subnet map with its address bar, its legend and a description of the address under the pointer or keyboard
+ * cursor.
+ */
 final class SubnetMapCard extends CachingVBox {
-    /** Minimum width in pixels at which the map and the legend are shown side by side. */
-    private static final double TWO_COLUMN_MIN_WIDTH = 520;
+    /** The height in pixels below which the numbers no longer fit their cells. */
+    private static final double MIN_MAP_HEIGHT = 264;
 
     private final NetworkViewModel model;
     private final Texts texts;
     private final Card card;
+    private final AddressBar bar;
     private final SubnetMap map;
     private final SubnetTable table;
     private final SubnetMapLegend legend;
     private final Label placeholder = Labels.wrapping("", "h-muted");
     private boolean tableMode;
+    private double targetHeight;
 
     SubnetMapCard(
             NetworkViewModel model, AddressOwnerLabels labels, UndoButtons undo, NetworkScanBar scanBar, Texts texts) {
@@ -51,11 +57,12 @@ final class SubnetMapCard extends CachingVBox {
         map.setId("subnet-map");
         map.onMoved(model::move);
         map.onDropped(model.history()::commit);
-        map.setPrefWidth(330);
-        map.setMinWidth(300);
-        // The cells are square, so derive the height from the width to avoid empty space in a narrow card.
-        map.prefHeightProperty().bind(map.widthProperty().map(width -> Math.clamp(width.doubleValue() - 30, 240, 344)));
-        map.minHeightProperty().bind(map.widthProperty().map(width -> Math.clamp(width.doubleValue() - 30, 240, 320)));
+        map.setMinSize(300, MIN_MAP_HEIGHT);
+        map.setPrefSize(300, MIN_MAP_HEIGHT);
+        bar = new AddressBar(kind -> texts.get("legend." + kind.id()));
+        bar.setId("address-bar");
+        bar.onMoved(model::move);
+        bar.onDropped(model.history()::commit);
         Label cursorLabel = Labels.wrapping("", "h-small", "h-muted");
         cursorLabel.setId("map-cursor");
         cursorLabel
@@ -76,13 +83,11 @@ final class SubnetMapCard extends CachingVBox {
         table = new SubnetTable(texts, labels);
         table.setVisible(false);
         StackPane stack = new StackPane(map, table, placeholder);
-        HBox.setHgrow(stack, Priority.ALWAYS);
+        table.setPrefHeight(MIN_MAP_HEIGHT);
         VBox.setVgrow(stack, Priority.ALWAYS);
-        ResponsiveColumns mapAndLegend = new ResponsiveColumns(stack, legend, TWO_COLUMN_MIN_WIDTH);
-        VBox.setVgrow(mapAndLegend, Priority.ALWAYS);
-        // Hide the address description and the legend while the table is shown, because the table needs their space.
-        for (Node part : List.of(cursorArea, legend)) {
-            part.visibleProperty().bind(table.visibleProperty().not());
+        // These parts explain the map. The table needs their space.
+        for (Node part : List.of(bar, cursorArea, legend)) {
+            part.visibleProperty().bind(map.visibleProperty());
             part.managedProperty().bind(part.visibleProperty());
         }
         SegmentedControl viewSwitch = new SegmentedControl(
@@ -95,7 +100,8 @@ final class SubnetMapCard extends CachingVBox {
             tableMode = index == 1;
             show(model.claimsProperty().get());
         });
-        card = new Card(Icon.NETWORK, "", mapAndLegend, cursorArea, toolbar).withHeaderControls(viewSwitch);
+        card = new Card(Icon.NETWORK, "", bar, stack, legend, cursorArea, toolbar).withHeaderControls(viewSwitch);
+        card.setSpacing(8);
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
         model.claimsProperty().addListener((observable, oldValue, newValue) -> show(newValue));
@@ -103,8 +109,24 @@ final class SubnetMapCard extends CachingVBox {
                 .occupancy()
                 .addListener((observable, oldValue, newValue) ->
                         show(model.claimsProperty().get()));
+        model.scan()
+                .addressesInUseProperty()
+                .subscribe(() -> show(model.claimsProperty().get()));
         model.scan().vendorsProperty().addListener((observable, oldValue, newValue) -> updateSightings());
         show(model.claimsProperty().get());
+    }
+
+    /** Makes the card as tall as the given height, or taller if its content needs it. */
+    void fillHeight(ObservableValue<Number> height) {
+        height.subscribe(value -> {
+            targetHeight = value.doubleValue();
+            requestLayout();
+        });
+    }
+
+    @Override
+    protected double computeMinHeight(double width) {
+        return Math.max(targetHeight, super.computeMinHeight(width));
     }
 
     /** Updates the displayed ages and vendors of the devices that responded. */
@@ -131,8 +153,10 @@ final class SubnetMapCard extends CachingVBox {
     private void show(Optional<AddressClaims> claims) {
         NetworkScanResult occupancy = model.scan().occupancy().getValue();
         Set<Ipv4> responding = occupancy.devices().keySet();
-        map.show(claims, responding);
-        legend.show(claims, !model.conflicts().getValue().isEmpty(), !responding.isEmpty());
+        Set<Ipv4> occupied = model.scan().occupiedAddresses();
+        map.show(claims, responding, occupied);
+        claims.ifPresent(current -> bar.show(current, occupied));
+        legend.show(claims, !model.conflicts().getValue().isEmpty() || !occupied.isEmpty(), !responding.isEmpty());
         card.title()
                 .setText(claims.map(value -> texts.get(
                                 "map.title", Map.of("subnet", value.subnet().toString())))
@@ -142,7 +166,7 @@ final class SubnetMapCard extends CachingVBox {
         map.setVisible(placeholder.getText().isEmpty() && !tableMode);
         table.setVisible(placeholder.getText().isEmpty() && tableMode);
         if (table.isVisible()) {
-            claims.map(AddressMap::of).ifPresent(value -> table.show(value, occupancy));
+            claims.map(current -> AddressMap.of(current, occupied)).ifPresent(value -> table.show(value, occupancy));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
+import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.draft.DraftModel;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -81,7 +83,16 @@ public final class NodesPage implements WizardPage {
                                         () -> model.hostPicker().open("")),
                                 texts.get("help.hosts")),
                         Buttons.of("add-node", Icon.ADD, texts.get("nodes.add"), model::add));
-        VBox left = new CachingVBox(16, nodes, preflight);
+        Button skip = Buttons.withHelp(
+                Buttons.of("check-later", Icon.NEXT, texts.get("nodes.later"), model::skipChecks, Styles.FLAT),
+                texts.get("nodes.later.why"));
+        skip.setMinWidth(HBox.USE_PREF_SIZE);
+        Label skipHint = Labels.wrapping(texts.get("nodes.later.why"), "h-muted", "h-small");
+        skipHint.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(skipHint, Priority.ALWAYS);
+        HBox later = new HBox(8, skipHint, skip);
+        later.setAlignment(Pos.CENTER_LEFT);
+        VBox left = new CachingVBox(16, nodes, preflight, later);
         // Until the preflight checks have a report, their card is only as tall as its single line.
         model.preflight().stateProperty().subscribe(state -> {
             boolean hasReport = state.report().isPresent();
@@ -93,7 +104,7 @@ public final class NodesPage implements WizardPage {
         left.setPrefWidth(440);
         left.setMinWidth(360);
         VBox right = new CachingVBox(16, editor, sshDefaults);
-        right.setPrefWidth(400);
+        right.setPrefWidth(376);
         right.setMinWidth(360);
         DialogOverlay page = new DialogOverlay(PageScrollPanes.wrap(new HBox(16, left, right)));
         model.hostPicker().openProperty().addListener((observable, oldValue, newValue) -> {

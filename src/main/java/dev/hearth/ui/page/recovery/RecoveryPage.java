@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.recovery;
 
-import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.AdvancedSection;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
@@ -19,9 +18,7 @@ import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -33,7 +30,7 @@ public final class RecoveryPage implements WizardPage {
 
     private final RecoveryViewModel model;
     private final List<TextRow> rows;
-    private final SimpleBooleanProperty restoreExpanded = new SimpleBooleanProperty(false);
+
     private final Node view;
 
     public RecoveryPage(RecoveryViewModel model, Texts texts, DesktopIntegration desktop) {
@@ -43,11 +40,16 @@ public final class RecoveryPage implements WizardPage {
                 "recovery.file",
                 texts,
                 () -> desktop.chooseSaveFile(texts.get("input.recovery.file"), model.defaultFileName()));
-        TextRow passphrase =
-                TextRow.secret(model.field(RecoveryViewModel.PASSPHRASE), RecoveryViewModel.PASSPHRASE, texts);
-        TextRow repeat =
-                TextRow.secret(model.field(RecoveryViewModel.CONFIRMATION), RecoveryViewModel.CONFIRMATION, texts);
+        file.row().withDefault(model.defaultFile());
+        TextRow passphrase = TextRow.secret(
+                        model.field(RecoveryViewModel.PASSPHRASE), RecoveryViewModel.PASSPHRASE, texts)
+                .requiredUnlessProvided(model.passphraseProvided());
+        TextRow repeat = TextRow.secret(
+                        model.field(RecoveryViewModel.CONFIRMATION), RecoveryViewModel.CONFIRMATION, texts)
+                .requiredUnlessProvided(model.passphraseProvided());
         TextRow keptAt = new TextRow(model.field("recovery.kept-at"), "recovery.kept-at", texts, "h-name");
+        keptAt.visibleProperty().bind(model.kitExists());
+        AdvancedSection advanced = new AdvancedSection("recovery", texts);
         Card kit = new Card(
                 Icon.RECOVERY_KIT,
                 texts.get("recovery.title"),
@@ -57,7 +59,8 @@ public final class RecoveryPage implements WizardPage {
                 new PassphraseStrengthBar(model.strengthProperty(), texts),
                 repeat,
                 new KeychainCheckBox("recovery", model.draft(), texts),
-                keptAt);
+                keptAt,
+                advanced);
         kit.setSpacing(9);
         PathRow restore = new PathRow(
                 model.field("recovery.restore"),
@@ -67,31 +70,10 @@ public final class RecoveryPage implements WizardPage {
         TextRow restorePassphrase = TextRow.secret(
                 model.field(RecoveryViewModel.RESTORE_PASSPHRASE), RecoveryViewModel.RESTORE_PASSPHRASE, texts);
         rows = List.of(file.row(), passphrase, repeat, keptAt, restore.row(), restorePassphrase);
-        VBox restoreForm = new CachingVBox(
-                9,
-                Labels.wrapping(texts.get("recovery.restore.what"), "h-muted", "h-small"),
-                restore,
-                restorePassphrase);
-        restoreForm.visibleProperty().bind(restoreExpanded);
-        restoreForm.managedProperty().bind(restoreExpanded);
-        Button toggle = Buttons.of(
-                "recovery-restore-fold",
-                Icon.EXPAND,
-                texts.get("recovery.restore.unfold"),
-                () -> restoreExpanded.set(!restoreExpanded.get()),
-                Styles.FLAT);
-        restoreExpanded.addListener((observable, oldValue, newValue) -> {
-            toggle.setText(texts.get(newValue ? "recovery.restore.fold" : "recovery.restore.unfold"));
-            toggle.setGraphic((newValue ? Icon.COLLAPSE : Icon.EXPAND).create());
-        });
-        restore.row()
-                .model()
-                .textProperty()
-                .addListener((observable, oldValue, newValue) ->
-                        restoreExpanded.set(restoreExpanded.get() || !newValue.isBlank()));
-        Card advanced =
-                new Card(Icon.RETRY, texts.get("recovery.restore.title"), restoreForm).withHeaderControls(toggle);
-        advanced.setSpacing(8);
+        advanced.add(Labels.singleLine(texts.get("recovery.restore.title"), "h-strong"));
+        advanced.add(Labels.wrapping(texts.get("recovery.restore.what"), "h-muted", "h-small"));
+        advanced.addOptional(restore, restore.row().model());
+        advanced.add(restorePassphrase, restorePassphrase.model());
         Card rationale = new Card(
                 Icon.SHIELD,
                 texts.get("recovery.why.title"),
@@ -104,7 +86,7 @@ public final class RecoveryPage implements WizardPage {
                 new IconText(Icon.OK, "h-done", texts.get("recovery.inside.tokens")),
                 new IconText(Icon.OK, "h-done", texts.get("recovery.inside.plan")),
                 new IconText(Icon.LOCK, "h-muted", texts.get("recovery.inside.locked")));
-        VBox left = new CachingVBox(16, kit, advanced);
+        VBox left = new CachingVBox(kit);
         VBox right = new CachingVBox(16, rationale, contents);
         left.setPrefWidth(560);
         left.setMinWidth(480);
@@ -121,19 +103,17 @@ public final class RecoveryPage implements WizardPage {
 
     @Override
     public Node view() {
-        restoreExpanded.set(restoreExpanded.get() || model.hasRestoreKit());
+
         return view;
     }
 
     @Override
     public void focus(FieldPath field) {
-        if (field.path().startsWith("recovery.restore")) {
-            restoreExpanded.set(true);
-        }
+
         rows.stream()
                 .filter(row -> row.model().field().equals(field))
                 .findFirst()
-                .ifPresent(row -> row.input().requestFocus());
+                .ifPresent(row -> row.focus());
     }
 
     /** Focuses the passphrase, the first field that has no usable default. */
@@ -141,6 +121,6 @@ public final class RecoveryPage implements WizardPage {
     public void focusFirst() {
         rows.stream()
                 .filter(row -> row.model().field().path().equals(RecoveryViewModel.PASSPHRASE))
-                .forEach(row -> row.input().requestFocus());
+                .forEach(row -> row.focus());
     }
 }

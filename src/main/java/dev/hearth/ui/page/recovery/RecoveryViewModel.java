@@ -31,6 +31,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
 /** Edits the recovery kit settings: the file, a passphrase with confirmation, and a note on where a copy is kept. */
@@ -50,6 +51,8 @@ public final class RecoveryViewModel implements PageModel {
             new ReadOnlyObjectWrapper<>(PassphraseStrength.NONE);
     private final ExistingKitCheck targetKit;
     private final ExistingKitCheck restoreKit;
+    private final SimpleBooleanProperty kitExists = new SimpleBooleanProperty();
+    private final SimpleBooleanProperty passphraseProvided = new SimpleBooleanProperty();
     private boolean clusterExists;
 
     public RecoveryViewModel(PageContext context, SecretStore secretStore, RecoveryKitStore recoveryKits) {
@@ -140,6 +143,7 @@ public final class RecoveryViewModel implements PageModel {
     /** Discards all input when another cluster is opened. */
     public void reset() {
         clusterExists = false;
+        kitExists.set(false);
         targetKit.reset();
         restoreKit.reset();
         passphrase.clear();
@@ -274,8 +278,22 @@ public final class RecoveryViewModel implements PageModel {
         return "hearth-" + model.get().name().strip() + ".kit.age";
     }
 
-    /** Returns whether a kit to restore from is entered. */
-    boolean hasRestoreKit() {
+    /** The path used if none is entered. */
+    ObservableValue<String> defaultFile() {
+        return model.draftProperty().map(draft -> "~/" + defaultFileName());
+    }
+
+    /** Whether the kit has been written. Only then can the user copy it and say where the copy is. */
+    ObservableValue<Boolean> kitExists() {
+        return kitExists;
+    }
+
+    /** Whether a passphrase is available although none was typed, for example from the keychain. */
+    ObservableValue<Boolean> passphraseProvided() {
+        return passphraseProvided;
+    }
+
+    private boolean hasRestoreKit() {
         return !model.get().platform().recovery().restore().isBlank();
     }
 
@@ -302,7 +320,9 @@ public final class RecoveryViewModel implements PageModel {
         if (hasRestoreKit() && !clusterExists && !hasSecret(SecretRef.restorePassphrase())) {
             found.add(emptyFieldProblem(RESTORE_PASSPHRASE));
         }
-        recovery().flatMap(RecoveryKitSpec::findPendingAction).ifPresent(found::add);
+        if (kitExists.get()) {
+            recovery().flatMap(RecoveryKitSpec::findPendingAction).ifPresent(found::add);
+        }
         return found;
     }
 
@@ -330,6 +350,13 @@ public final class RecoveryViewModel implements PageModel {
     }
 
     private void recompute() {
+        ExistingKitCheck.Phase phase = targetKit.stateProperty().get().phase();
+        // Keep the last answer during a check, because the field would otherwise vanish under the user's focus.
+        if (clusterExists || (phase != ExistingKitCheck.Phase.NONE && phase != ExistingKitCheck.Phase.CHECKING)) {
+            kitExists.set(
+                    clusterExists || phase == ExistingKitCheck.Phase.LOCKED || phase == ExistingKitCheck.Phase.OPEN);
+        }
+        passphraseProvided.set(passphrase.typed().isEmpty() && hasSecret(SecretRef.recoveryPassphrase()));
         strength.set(PassphraseStrength.of(
                 field(PASSPHRASE).textProperty().get(),
                 List.of("hearth", model.get().name())));

@@ -438,12 +438,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         if (state.get().phase() == Phase.FINISHED || state.get().phase() == Phase.FAILED) {
             findPreflightBlocker().ifPresent(found::add);
         }
-        // Warn if no backup location is recorded for the recovery kit. The CLI prints this warning before each run;
-        // here it appears above the Build button.
-        model.spec()
-                .flatMap(spec -> Optional.ofNullable(spec.platform()))
-                .flatMap(platform -> platform.recovery().findPendingAction())
-                .ifPresent(found::add);
+
         List<String> unconfirmed = nodesToReboot().stream()
                 .filter(node -> !rebootConsents.get().contains(node))
                 .toList();

@@ -233,10 +233,10 @@ class CertificatesViewModelTest {
     void ignoresButKeepsInputWhenOnlyControlPlaneIsInstalled() {
         type("certificates.provider", "route53");
         type("certificates.domain", "home.example.com");
-        type("scope", "control-plane");
+        draft.edit(current -> current.withPlatform(current.platform().withScope("control-plane")));
         assertEquals(List.of(), problems());
         assertFalse(page.isPlatformEnabled());
-        type("scope", "platform");
+        draft.edit(current -> current.withPlatform(current.platform().withScope("platform")));
         assertEquals(
                 "home.example.com",
                 page.field("certificates.domain").textProperty().get());

@@ -73,6 +73,7 @@ class RecoveryViewModelIT {
     void warnsWhenKitBackupLocationIsMissing() {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
+        page.markClusterExists();
         type("recovery.kept-at", " ");
         assertEquals(List.of("recovery.kept-at KIT_KEPT_NOWHERE"), problems());
         assertFalse(page.problems().getValue().getFirst().isBlocking());

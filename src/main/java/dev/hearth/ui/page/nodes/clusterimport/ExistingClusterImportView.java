@@ -39,8 +39,10 @@ public final class ExistingClusterImportView implements ImportMethodView {
     public ExistingClusterImportView(ExistingClusterImportViewModel model, Texts texts, DesktopIntegration desktop) {
         this.model = model;
         this.texts = texts;
-        this.name = new TextRow(model.name(), "name", texts).compact();
-        TextRow host = new TextRow(model.nodes().field("nodes.host"), "nodes.host", texts, "h-mono").compact();
+        this.name = new TextRow(model.name(), "name", texts).compact().required();
+        TextRow host = new TextRow(model.nodes().field("nodes.host"), "nodes.host", texts, "h-mono")
+                .compact()
+                .required();
         TextRow address = new TextRow(model.nodes().field("nodes.address"), "nodes.address", texts, "h-mono").compact();
         address.visibleProperty()
                 .bind(model.draft()

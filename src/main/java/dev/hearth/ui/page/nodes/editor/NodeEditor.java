@@ -4,6 +4,7 @@ package dev.hearth.ui.page.nodes.editor;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.AdvancedSection;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
@@ -29,8 +30,6 @@ import javafx.scene.layout.VBox;
 
 /** Edits the selected node's name, address, role and SSH overrides, and tests its connection. */
 public final class NodeEditor extends CachingVBox {
-    /** Index of the host row. */
-    private static final int HOST_ROW = 1;
 
     private final NodesViewModel model;
     private final DraftModel draft;
@@ -48,19 +47,24 @@ public final class NodeEditor extends CachingVBox {
         sshOverride = new SshOverridePane(model, texts, desktop);
         testButton = Buttons.of("test-connection", Icon.KEY, texts.get("nodes.test"), model::toggleConnectionTest);
         Buttons.withHelp(testButton, texts.get("help.test-connection"));
+        TextRow name = row("nodes.name").required();
+        TextRow host = row("nodes.host").required();
+        AdvancedSection advanced = new AdvancedSection("nodes", texts);
+        advanced.addOptional(row("nodes.address"), model.field("nodes.address"));
+        advanced.add(sshOverride);
+        advanced.expandWhen(model.overridingProperty());
         card = new Card(
                         Icon.NODE,
                         "",
-                        row("nodes.name"),
-                        row("nodes.host"),
-                        row("nodes.address"),
+                        name,
+                        host,
                         new ChoiceRow(model.field("nodes.role"), "nodes.role", texts, "server", "agent"),
-                        sshOverride,
+                        advanced,
                         result)
                 .withHeaderControls(testButton);
         card.setSpacing(7);
         getChildren().add(card);
-        rows.get(HOST_ROW).input().setTextFormatter(new TextFormatter<>(this::interceptHostListPaste));
+        host.input().setTextFormatter(new TextFormatter<>(this::interceptHostListPaste));
         model.selectedProperty().addListener((observable, oldValue, newValue) -> show());
         draft.draftProperty().addListener((observable, oldValue, newValue) -> show());
         model.connections().states().addListener((MapChangeListener<String, NodeConnectionStatus>) change -> show());
@@ -97,7 +101,7 @@ public final class NodeEditor extends CachingVBox {
     public boolean focus(FieldPath field) {
         for (TextRow row : rows) {
             if (row.model().field().equals(field)) {
-                row.input().requestFocus();
+                row.focus();
                 return true;
             }
         }

@@ -17,14 +17,17 @@ import dev.hearth.ui.page.nodes.ssh.NodeSecrets;
 import dev.hearth.ui.page.nodes.ssh.SshAgentKeys;
 import dev.hearth.ui.page.nodes.ssh.SshConnectionTestViewModel;
 import dev.hearth.ui.page.nodes.ssh.SshKeyFileCheck;
+import dev.hearth.ui.page.nodes.ssh.SshKeySetupCommands;
 import dev.hearth.ui.page.nodes.ssh.SshProblemFields;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -35,6 +38,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleIntegerProperty;
+import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableValue;
 
 /** Edits the nodes of the draft and their SSH access, and tracks the node selected in the editor. */
@@ -48,6 +52,7 @@ public final class NodesViewModel implements PageModel {
     private final IntegerProperty selected = new SimpleIntegerProperty(-1);
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyStringWrapper primaryText = new ReadOnlyStringWrapper("");
+    private final SimpleStringProperty summary = new SimpleStringProperty("");
     private final Map<String, FieldModel> fields;
     private final NodeSecrets secrets;
     private final SshOverrideStore overrides;
@@ -59,6 +64,12 @@ public final class NodesViewModel implements PageModel {
     private final HostPickerViewModel hostPicker;
     private final SshConnectionTestViewModel connections;
     private final PreflightViewModel preflight;
+    /** The hosts that the last preflight report is about, by node name. */
+    private final Map<String, String> measuredHosts = new HashMap<>();
+
+    /** Whether the user has left the page without a current preflight result. */
+    private boolean checksSkipped;
+
     private Runnable advance = () -> {};
     private Consumer<Problem> problemNavigator = problem -> {};
 
@@ -106,6 +117,10 @@ public final class NodesViewModel implements PageModel {
         model.validationProperty().addListener((observable, oldValue, newValue) -> recompute());
         preflight.stateProperty().addListener((observable, oldValue, newValue) -> {
             newValue.forEachConnectionResult(connections::recordResult);
+            newValue.checkedSpec()
+                    .ifPresent(spec -> spec.nodes()
+                            .forEach(node ->
+                                    measuredHosts.put(node.name(), node.access().host())));
             recompute();
         });
         selected.addListener((observable, oldValue, newValue) -> reloadEditor());
@@ -145,11 +160,7 @@ public final class NodesViewModel implements PageModel {
 
     @Override
     public ObservableValue<String> summary() {
-        return model.draftProperty()
-                .map(draft -> context.texts()
-                        .get(
-                                draft.nodes().size() == 1 ? "nodes.summary.one" : "nodes.summary",
-                                Map.of("count", String.valueOf(draft.nodes().size()))));
+        return summary;
     }
 
     @Override
@@ -177,6 +188,9 @@ public final class NodesViewModel implements PageModel {
     @Override
     public void onLeave() {
         stop();
+        checksSkipped =
+                !preflight.isResultCurrent() && model.lastRunProperty().get().isEmpty();
+        updateSummary();
         secrets.storeFor(model.get());
     }
 
@@ -188,6 +202,7 @@ public final class NodesViewModel implements PageModel {
 
     /** Discards secrets, test results and findings when another cluster is opened. */
     public void reset() {
+        checksSkipped = false;
         hostPicker.close();
         connections.reset();
         preflight.reset();
@@ -233,6 +248,29 @@ public final class NodesViewModel implements PageModel {
     /** The paths of the passphrase-protected keys. */
     ReadOnlyObjectProperty<Set<String>> protectedKeysProperty() {
         return keyFiles.protectedPathsProperty();
+    }
+
+    /** Returns what a preflight check last measured on the node, or empty if it has not run on this host. */
+    Optional<String> measuredValue(Node node, String check) {
+        PreflightViewModel.State state = preflight.stateProperty().get();
+        String name = node.name().strip();
+        return state.report().stream()
+                .filter(report -> node.host().strip().equals(measuredHosts.get(name)))
+                .flatMap(report -> report.findings().stream())
+                .filter(finding ->
+                        finding.check().equals(check) && finding.node().equals(name))
+                .map(Preflight.Finding::found)
+                .filter(found -> !found.isEmpty())
+                .findFirst();
+    }
+
+    List<String> keySetupCommands() {
+        return SshKeySetupCommands.of(model.get());
+    }
+
+    /** Goes to the next page without contacting the nodes. The checks must still pass before the build. */
+    public void skipChecks() {
+        advance.run();
     }
 
     SshAgentKeys agentKeys() {
@@ -388,7 +426,16 @@ public final class NodesViewModel implements PageModel {
         return path.startsWith("nodes") || path.startsWith("ssh.");
     }
 
+    private void updateSummary() {
+        int count = model.get().nodes().size();
+        String nodes = context.texts()
+                .get(count == 1 ? "nodes.summary.one" : "nodes.summary", Map.of("count", String.valueOf(count)));
+        summary.set(checksSkipped ? context.texts().get("nodes.summary.unchecked", Map.of("nodes", nodes)) : nodes);
+    }
+
     private void recompute() {
+        checksSkipped &= !preflight.isResultCurrent();
+        updateSummary();
         List<Problem> found = new ArrayList<>(model.problems(NodesViewModel::isNodesField));
         found.addAll(preflight.problems());
         problems.set(List.copyOf(found));

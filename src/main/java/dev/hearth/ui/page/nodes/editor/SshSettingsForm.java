@@ -3,6 +3,7 @@ package dev.hearth.ui.page.nodes.editor;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.AdvancedSection;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.PathRow;
@@ -92,13 +93,26 @@ public final class SshSettingsForm extends CachingVBox {
                 model.field(prefix + ".sudo"), fallback("sudo"), prefix + ".sudo", texts, "password", "none");
         choices = List.of(loginChoice, sudoChoice);
         setSpacing(7);
-        getChildren().addAll(user, port, loginChoice, path, agent, passphrase, password, sudoChoice, sudo, jump);
+        getChildren().addAll(user, loginChoice, path, agent, passphrase, password, sudoChoice, sudo);
+        if (override) {
+            // The overrides are already in an Advanced section.
+            getChildren().addAll(port, jump);
+        } else {
+            user.required();
+            SshKeyHelpButton keyHelp = new SshKeyHelpButton(model::keySetupCommands, texts);
+            keyHelp.visibleProperty().bind(byKey);
+            getChildren().add(getChildren().indexOf(path) + 1, keyHelp);
+            AdvancedSection advanced = new AdvancedSection("ssh", texts);
+            advanced.addOptional(port, port.model());
+            advanced.addOptional(jump, jump.model());
+            getChildren().add(advanced);
+        }
     }
 
     boolean focus(FieldPath field) {
         for (TextRow row : rows) {
             if (row.isVisible() && row.model().field().equals(field)) {
-                row.input().requestFocus();
+                row.focus();
                 return true;
             }
         }
