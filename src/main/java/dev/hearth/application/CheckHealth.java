@@ -53,6 +53,10 @@ public class CheckHealth {
     /** The health must not depend on the plan's mirror being reachable. */
     private ClusterHealthCheck newCheck(ClusterSpec spec) throws ProblemException, InterruptedException {
         return new ClusterHealthCheck(
-                Components.ALL, spec, ports.upstreamReleases(spec.name()), ports.forSteps(spec), ports.now());
+                Components.ALL.inInstallOrder(),
+                spec,
+                ports.upstreamReleases(spec.name()),
+                ports.forSteps(spec),
+                ports.now());
     }
 }

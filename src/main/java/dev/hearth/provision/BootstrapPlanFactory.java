@@ -23,6 +23,7 @@ import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptLabels;
 import dev.hearth.provision.export.ShellScriptWriter;
+import dev.hearth.provision.health.VerifyHealthStep;
 import dev.hearth.provision.recovery.RecoverySteps;
 import dev.hearth.provision.remediation.RemediationSteps;
 import dev.hearth.provision.step.PlatformStepIds;
@@ -152,6 +153,7 @@ public final class BootstrapPlanFactory {
             after = component.completionEdges(spec);
         }
         steps.add(RecoverySteps.completeKitStep(spec, platform, List.of(PlatformStepIds.CERTIFICATE), ports, storage));
+        steps.add(new VerifyHealthStep(planned, steps, spec, releases, ports));
         return steps;
     }
 

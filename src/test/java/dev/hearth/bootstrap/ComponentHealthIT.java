@@ -182,6 +182,26 @@ class ComponentHealthIT extends AbstractCommandTest {
     }
 
     @Test
+    void failsRepairWithCauseOfFaultThatDryRunDoesNotCountAsDrift() throws Exception {
+        build(1, "platform");
+        ObjectRef metrics = new ObjectRef("apps/v1", "Deployment", "kube-system", "metrics-server");
+        crashLoop(metrics);
+        api().objects().uncordon("node1");
+        adapters.homelab().clock().sleep(Duration.ofSeconds(20));
+        assertEquals(ExitCodes.FAILED, run("repair", plan, "--json"), this::output);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line -> line.contains("step-failed")
+                                && line.contains("cluster/health")
+                                && line.contains("pod-crashes")),
+                this::output);
+
+        patch(CORE_DNS, Map.of("spec", Map.of("replicas", 0)));
+        assertEquals(ExitCodes.OK, run("plan", plan), this::output);
+    }
+
+    @Test
     void listsWarningsAndSkippedChecksWithoutChangingExitCode() throws Exception {
         build(3, "control-plane");
         assertStatus(

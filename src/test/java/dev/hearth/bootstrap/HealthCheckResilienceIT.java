@@ -110,7 +110,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
             }
         });
         return new ClusterHealthCheck(
-                        Components.ALL,
+                        Components.ALL.inInstallOrder(),
                         spec,
                         SimulatorFixtures.RELEASES,
                         new StepPorts(

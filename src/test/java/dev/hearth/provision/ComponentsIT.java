@@ -243,7 +243,7 @@ class ComponentsIT {
 
     private ClusterHealth health(Components components) throws Exception {
         return new ClusterHealthCheck(
-                        components,
+                        components.inInstallOrder(),
                         spec,
                         SimulatorFixtures.RELEASES,
                         ports(),

@@ -356,7 +356,7 @@ class SimulatedCertificateIssuanceIT {
         homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, true);
         homelab.clock().sleep(Duration.ofDays(61));
         ClusterHealth health = new ClusterHealthCheck(
-                        Components.ALL,
+                        Components.ALL.inInstallOrder(),
                         spec(withRoute53()),
                         SimulatorFixtures.RELEASES,
                         ports(),

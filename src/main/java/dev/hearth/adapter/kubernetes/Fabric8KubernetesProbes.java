@@ -88,7 +88,10 @@ final class Fabric8KubernetesProbes implements KubernetesProbes {
         } catch (ExecutionException e) {
             throw errorMapper.toProblem(e, pod.toString()).asException();
         } finally {
-            var _ = socket.thenAccept(open -> open.sendClose(ExecSession.NORMAL_CLOSURE, ""));
+            // After a result, the server closes the connection, and fabric8 logs a warning if both sides do.
+            if (!session.result().isDone()) {
+                var _ = socket.thenAccept(open -> open.sendClose(ExecSession.NORMAL_CLOSURE, ""));
+            }
         }
     }
 

@@ -231,6 +231,8 @@ public enum MessageKey {
     NO_POD_FOR_PROBE,
     NO_CORE_DNS_POD,
     ETCD_ALARMS,
+    COMPONENTS_HEALTHY("healthy", "total"),
+    HEALTH_NOT_PART_OF_DRY_RUN,
     CHECK_PASSED("check"),
     CHECK_SKIPPED("check"),
 

@@ -22,6 +22,7 @@ final class RunningStepContext implements StepContext {
     private final StepOutputs outputs;
     private final EngineClock clock;
     private final StepEventChannel channel;
+    private volatile boolean dryRun;
     private volatile @Nullable Duration appliedAt;
     private Duration lastProgressAt;
     private LocalizableMessage lastNote = LocalizableMessage.EMPTY;
@@ -57,6 +58,15 @@ final class RunningStepContext implements StepContext {
     public Duration sinceApplied() {
         Duration start = appliedAt;
         return start == null ? Duration.ZERO : clock.elapsed().minus(start);
+    }
+
+    @Override
+    public boolean isDryRun() {
+        return dryRun;
+    }
+
+    void setMode(RunEvent.Mode mode) {
+        dryRun = mode == RunEvent.Mode.DRY_RUN;
     }
 
     void markApplied() {

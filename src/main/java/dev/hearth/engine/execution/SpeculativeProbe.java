@@ -10,6 +10,7 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.engine.state.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +32,7 @@ final class SpeculativeProbe implements StepContext {
     private final StepOutputs outputs;
     private final Map<OutputKey<?>, PredictedOutput> predictions;
     private final RunEnvironment environment;
+    private final RunEvent.Mode mode;
     private final Runnable onFinished;
     private final Thread thread;
     private final CompletableFuture<Optional<ProbeResult.Satisfied>> result = new CompletableFuture<>();
@@ -47,10 +49,12 @@ final class SpeculativeProbe implements StepContext {
             StepOutputs outputs,
             Map<OutputKey<?>, PredictedOutput> predictions,
             RunEnvironment environment,
+            RunEvent.Mode mode,
             Runnable onFinished) {
         this.predictions = predictions;
         this.onFinished = onFinished;
         this.step = step;
+        this.mode = mode;
         this.outputs = outputs;
         this.environment = environment;
         this.thread = Thread.ofVirtual().name("scout").unstarted(this::runProbe);
@@ -67,8 +71,10 @@ final class SpeculativeProbe implements StepContext {
             StepOutputs outputs,
             Map<OutputKey<?>, PredictedOutput> predictions,
             RunEnvironment environment,
+            RunEvent.Mode mode,
             Runnable onFinished) {
-        SpeculativeProbe speculativeProbe = new SpeculativeProbe(step, outputs, predictions, environment, onFinished);
+        SpeculativeProbe speculativeProbe =
+                new SpeculativeProbe(step, outputs, predictions, environment, mode, onFinished);
         speculativeProbe.thread.start();
         return speculativeProbe;
     }
@@ -163,6 +169,11 @@ final class SpeculativeProbe implements StepContext {
     @Override
     public void requireSucceeded(StepId dependency) {
         reliedOn.add(dependency);
+    }
+
+    @Override
+    public boolean isDryRun() {
+        return mode == RunEvent.Mode.DRY_RUN;
     }
 
     @Override

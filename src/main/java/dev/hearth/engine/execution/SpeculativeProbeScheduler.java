@@ -101,7 +101,12 @@ final class SpeculativeProbeScheduler {
                 started.put(
                         ordinal,
                         SpeculativeProbe.start(
-                                state.plan().steps().get(ordinal), outputs, predictions, environment, onProbeFinished));
+                                state.plan().steps().get(ordinal),
+                                outputs,
+                                predictions,
+                                environment,
+                                state.mode(),
+                                onProbeFinished));
                 freeSlots--;
             }
         }

@@ -69,6 +69,7 @@ final class StepRunner {
 
     /** Runs the step. It never throws: it always returns a final event and leaves the thread's interrupt flag clear. */
     StepResult run(RunEvent.Mode mode) {
+        context.setMode(mode);
         StepResult result;
         try {
             result = mode == RunEvent.Mode.DRY_RUN ? dryRun() : apply();

@@ -36,6 +36,14 @@ public interface StepContext {
      */
     boolean wasApplied();
 
+    /**
+     * Returns whether the run only looks for changes. A step that waits for health skips that check in a dry run,
+     * because a fault that no step can change is not drift.
+     */
+    default boolean isDryRun() {
+        return false;
+    }
+
     /** Returns the time since this run last began to apply the step, or zero if it has not. */
     default Duration sinceApplied() {
         return Duration.ZERO;

@@ -15,7 +15,6 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.LocalNetwork;
-import dev.hearth.provision.Components;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
@@ -50,7 +49,7 @@ public final class ClusterHealthCheck {
      */
     private static final int MAX_CONCURRENT_CHECKS = 2;
 
-    private final Components components;
+    private final List<Component> components;
     private final List<Component> planned;
     private final ClusterSpec spec;
     private final StepPorts ports;
@@ -58,10 +57,17 @@ public final class ClusterHealthCheck {
 
     private record Checked(ComponentHealth health, ClusterHealth.Workloads counts, HealthFindings findings) {}
 
+    /**
+     * Creates a check.
+     *
+     * @param components all known components, in install order
+     */
     public ClusterHealthCheck(
-            Components components, ClusterSpec spec, Releases releases, StepPorts ports, Instant now) {
+            List<Component> components, ClusterSpec spec, Releases releases, StepPorts ports, Instant now) {
         this.components = components;
-        this.planned = components.planned(spec, releases);
+        this.planned = components.stream()
+                .filter(component -> component.isPlanned(spec, releases))
+                .toList();
         this.spec = spec;
         this.ports = ports;
         this.now = now;
@@ -105,6 +111,12 @@ public final class ClusterHealthCheck {
         }
         ServerPorts servers = ServerPorts.probe(spec, ports.network());
         return healthFromProbes(false, servers, checkAtServers(servers));
+    }
+
+    /** Checks the components once through the VIP, for a step that polls. */
+    List<ComponentHealth> checkComponents(Secret kubeconfig) throws ProblemException, InterruptedException {
+        return healthFromApi(spec.addresses().vip(), kubeconfig, ServerPorts.probe(spec, ports.network()))
+                .components();
     }
 
     /** Returns the health as read through the VIP, or empty if the VIP is unreachable. */
@@ -168,9 +180,7 @@ public final class ClusterHealthCheck {
                 ClusterSnapshot.read(ports.apis().open(address.toString(), kubeconfig), servers, ports.network(), now);
         // Unplanned components are checked too, because an imported cluster may run them.
         List<Checked> results = Parallel.map(
-                        components.inInstallOrder(),
-                        MAX_CONCURRENT_CHECKS,
-                        component -> check(component, cluster, address, kubeconfig))
+                        components, MAX_CONCURRENT_CHECKS, component -> check(component, cluster, address, kubeconfig))
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();

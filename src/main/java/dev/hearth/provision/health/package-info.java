@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * One-shot health checks through the Kubernetes API, which change nothing and wait for nothing. Tested in the simulator
- * with failing hosts.
- */
+/** Health checks through the Kubernetes API, which change nothing. Tested in the simulator with failing hosts. */
 @NullMarked
 package dev.hearth.provision.health;
 

@@ -124,10 +124,13 @@ final class VerifyClusterStep implements Step, ScriptExportable {
                                     .orElse("?"));
             LocalizableMessage members = LocalizableMessage.list(
                     MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address);
-            // CoreDNS may be on an offline node, which must not keep the user from removing another one.
-            return offline.isEmpty()
-                    ? probePods(members, readSnapshot(api, context), context)
-                    : ProbeResult.satisfied(LocalizableMessage.clauses(members, MessageKey.STILL_OFFLINE.of(offline)));
+            if (!offline.isEmpty()) {
+                // CoreDNS may be on an offline node, which must not keep the user from removing another one.
+                return ProbeResult.satisfied(LocalizableMessage.clauses(members, MessageKey.STILL_OFFLINE.of(offline)));
+            }
+            return context.isDryRun()
+                    ? ProbeResult.satisfied(members)
+                    : probePods(members, readSnapshot(api, context), context);
         }
         LocalizableMessage summary = LocalizableMessage.clauses(missing);
         List<Problem> causes =

@@ -45,5 +45,8 @@ public final class PlatformStepIds {
     public static final StepId AUTO_SYNC = StepId.of(WellKnownStepIds.AUTO_SYNC);
     public static final StepId GIT_SYNC_CHECK = StepId.of(WellKnownStepIds.GIT_SYNC_CHECK);
 
+    /** The final health check of all components. */
+    public static final StepId HEALTH = StepId.of("cluster/health");
+
     private PlatformStepIds() {}
 }
