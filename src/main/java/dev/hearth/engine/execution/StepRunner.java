@@ -184,7 +184,9 @@ final class StepRunner {
                 status = LocalizableMessage.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
-            if (!poller.awaitNextPoll(status, problem.flatMap(failures::recordFailure))) {
+            // A dry run only waits for this probe, and its result reports the problem soon enough.
+            Optional<Problem> stallCause = dryRun ? Optional.empty() : problem.flatMap(failures::recordFailure);
+            if (!poller.awaitNextPoll(status, stallCause)) {
                 throw problem.orElseGet(poller::timeoutProblem).asException();
             }
         }
