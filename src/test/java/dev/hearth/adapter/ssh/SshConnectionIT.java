@@ -2,6 +2,7 @@
 package dev.hearth.adapter.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.SshAccess;
@@ -10,6 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
+import dev.hearth.port.SshHostKey;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -25,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
@@ -138,6 +141,26 @@ class SshConnectionIT extends AbstractSshTest {
         runConcurrently(
                 30, i -> assertEquals("hello\n", ssh.connect(access).run(HELLO).stdout()));
         assertEquals(1, machine.loginCount.get());
+    }
+
+    @Test
+    void silentServerDoesNotDelayHandshakeWithAnother() throws Exception {
+        Duration never = Duration.ofHours(1);
+        ssh = newClient(
+                new SshSettings(never, never, never, 2, 1, 8, 1 << 20, never),
+                SshAgentLocator.forSocket(folder.resolve("no-agent")));
+        EmbeddedSshServer machine = startServer();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            FutureTask<SshHostKey> stuck =
+                    new FutureTask<>(() -> ssh.fetchHostKey(accessTo("127.0.0.1", silent.getLocalPort())));
+            Thread.ofVirtual().start(stuck);
+            try (Socket _ = silent.accept()) {
+                assertEquals(
+                        SshHostKey.Trust.UNKNOWN,
+                        ssh.fetchHostKey(machine.access(BY_PASSWORD)).trust());
+                assertFalse(stuck.isDone());
+            }
+        }
     }
 
     @Test
