@@ -2,6 +2,7 @@
 package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.javafx.scene.NodeHelper;
 import dev.hearth.adapter.storage.AppFolders;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javafx.scene.AccessibleAction;
@@ -32,6 +34,9 @@ import javafx.scene.input.KeyCode;
 /** Hearth's main window with the real adapters, operated by keyboard. Use it only on the lab's workstation. */
 final class LabWindow implements AutoCloseable {
     private static final Path SCREENSHOTS = Path.of("target", "lab");
+
+    /** How long a page may show a blocking problem, because a check that is still running may clear it. */
+    private static final int MAX_BLOCKED_SECONDS = 60;
 
     private final AppFixture app;
     private final WizardTour tour;
@@ -96,6 +101,7 @@ final class LabWindow implements AutoCloseable {
     /** Presses Next and waits for the page. It trusts the host keys that the page's checks ask about. */
     void advanceTo(PageId page) {
         press("next");
+        AtomicLong unblockedAt = new AtomicLong(System.nanoTime());
         await("the page " + page, () -> {
             if (exists("host-key-dialog")) {
                 press("host-key-trust");
@@ -105,7 +111,12 @@ final class LabWindow implements AutoCloseable {
                     : session().wizard().visibleProblems().stream()
                             .filter(Problem::isBlocking)
                             .toList());
-            assertEquals(List.of(), blockers, "problems before the page " + page);
+            if (blockers.isEmpty()) {
+                unblockedAt.set(System.nanoTime());
+            }
+            assertTrue(
+                    Lab.secondsSince(unblockedAt.get()) < MAX_BLOCKED_SECONDS,
+                    () -> "Cannot continue to " + page + ": " + blockers);
             return currentPage() == page;
         });
         Screenshots.settle(app.stage());

@@ -152,6 +152,11 @@ public final class ComponentBoard extends CachingVBox {
             MasterDetailPane created = new MasterDetailPane(Side.BOTTOM, graphCard, pane, true);
             created.setAnimated(false);
             created.setDividerPosition(stepGraphShare);
+            // On a resize, MasterDetailPane would keep the height of the pane instead of its share.
+            created.heightProperty().subscribe(() -> {
+                created.layout();
+                created.setDividerPosition(stepGraphShare);
+            });
             VBox.setVgrow(created, Priority.ALWAYS);
             getChildren().add(created);
             split = Optional.of(created);
@@ -185,9 +190,7 @@ public final class ComponentBoard extends CachingVBox {
         }
     }
 
-    /**
-     * Sets the step graph's share of the height. A divider that the user has dragged moves only if the share changes.
-     */
+    /** Sets the step graph's share of the height. A dragged divider stays until the share or the height changes. */
     public void setStepGraphShare(double share) {
         if (share != stepGraphShare) {
             stepGraphShare = share;

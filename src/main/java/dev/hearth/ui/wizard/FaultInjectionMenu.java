@@ -25,8 +25,18 @@ final class FaultInjectionMenu {
                             "clock-off",
                             "firewall-8472",
                             "no-memory-cgroup")),
+            new Group("downloads", List.of("corrupt-download", "download-stalls", "upload-stalls", "registry-limit")),
             new Group(
-                    "build", List.of("node-dies", "slow-join", "corrupt-download", "registry-limit", "wrong-webhook")),
+                    "build",
+                    List.of(
+                            "node-dies",
+                            "slow-join",
+                            "no-overlayfs",
+                            "k3s-disk-full",
+                            "wrong-ca-hash",
+                            "node-password-rejected",
+                            "unknown-k3s-error",
+                            "wrong-webhook")),
             new Group(
                     "services",
                     List.of("dns-key-read-only", "split-horizon", "acme-rate-limit", "git-host-key-changed")),

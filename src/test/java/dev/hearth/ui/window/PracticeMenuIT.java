@@ -77,6 +77,21 @@ class PracticeMenuIT {
         }
     }
 
+    @Test
+    void everyFaultIsInGroupAndHasShortLabel() {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+            app.startPractice();
+            List<MenuItem> faults = Fx.get(() -> ((Menu)
+                            ((MenuButton) app.find("practice")).getItems().getFirst())
+                    .getItems().stream()
+                            .flatMap(item -> item instanceof Menu group ? group.getItems().stream() : Stream.empty())
+                            .toList());
+            assertEquals(SimulatedFault.values().length, faults.size(), "add new faults to FaultInjectionMenu.GROUPS");
+            faults.forEach(item ->
+                    assertEquals(TEXTS.get(item.getId().replace("mishap-", "mishap.") + ".short"), item.getText()));
+        }
+    }
+
     private static String badgeText(AppFixture app) {
         return Fx.get(() -> app.scene().lookup("#practice").getAccessibleText());
     }

@@ -13,10 +13,12 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.KeychainState;
+import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PracticeGuide.Phase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -223,5 +225,15 @@ class PracticeGuideTest {
         assertEquals(Phase.MENDED, phase(), "the phase is kept until the cluster is refreshed");
         clusterProblems.set(List.of());
         assertEquals(Phase.STANDS, phase());
+    }
+
+    @Test
+    void stopsSuggestingFourthMachineOnceItIsAdded() {
+        wizard.navigateTo(PageId.CLUSTER);
+        assertEquals(PracticeGuide.Phase.STANDS, guide.stateProperty().get().phase());
+        draft.edit(current -> current.withNodes(IntStream.rangeClosed(1, 4)
+                .mapToObj(i -> UiSamples.node("node" + i, "192.168.1.1" + i))
+                .toList()));
+        assertEquals(PracticeGuide.Phase.GROWN, guide.stateProperty().get().phase());
     }
 }

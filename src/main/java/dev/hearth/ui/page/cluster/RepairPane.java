@@ -33,6 +33,7 @@ final class RepairPane extends CachingVBox {
         summary.setId("aftercare-repair-summary");
         scroll = UncachedScrollPane.focusableList("aftercare-changes", texts.get("review.changes.title"), rows);
         scroll.setMaxHeight(MAX_HEIGHT);
+        scroll.prefViewportHeightProperty().bind(rows.heightProperty());
         getChildren().addAll(summary, scroll);
         // A dry run that was in progress when the dialog opened may finish while it is shown.
         cluster.refreshingProperty().when(sceneProperty().isNotNull()).subscribe(running -> update());

@@ -38,7 +38,7 @@ final class ForgetClusterDialog {
     static ModalDialog of(ForgetClusterViewModel model, ForgetCluster.Inventory inventory, String name, Texts texts) {
         Button cancel = Buttons.of("forget-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), model::cancel);
         Button confirm = Buttons.withHelp(
-                Buttons.of("forget-confirm", Icon.REMOVE, texts.get("forget.confirm"), model::confirm, Styles.DANGER),
+                Buttons.of("forget-confirm", Icon.DELETE, texts.get("forget.confirm"), model::confirm, Styles.DANGER),
                 texts.get("forget.help"));
         confirm.disableProperty()
                 .bind(Bindings.createBooleanBinding(
@@ -55,9 +55,10 @@ final class ForgetClusterDialog {
         UncachedScrollPane scroll =
                 UncachedScrollPane.focusableList("forget-details", texts.get("forget.deleted"), details);
         scroll.setMaxHeight(MAX_LIST_HEIGHT);
+        scroll.prefViewportHeightProperty().bind(details.heightProperty());
 
         Card card = new Card(
-                Icon.REMOVE,
+                Icon.DELETE,
                 texts.get("forget.title"),
                 Labels.wrapping(texts.get("forget.text", Map.of("name", name))),
                 scroll);
