@@ -42,7 +42,7 @@
     <test.jvm.args>-XX:+UseSerialGC -Xms400m -Xmn256m -XX:MetaspaceSize=384m -XX:+DisableExplicitGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=200000</test.jvm.args>
     <test.args>${test.jvm.args} ${fx.test.args} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Djava.awt.headless=true</test.args>
     <test.groups/>
-    <test.excluded.groups>lab,desk,bench</test.excluded.groups>
+    <test.excluded.groups>lab,desk,bench,windows</test.excluded.groups>
     <argLine/>
     <!-- One fork per core of a two-core machine, plus one because some tests wait for timeouts. -->
     <test.forks>3</test.forks>
@@ -213,6 +213,12 @@
       <groupId>com.github.javakeyring</groupId>
       <artifactId>java-keyring</artifactId>
       <version>1.0.4</version>
+    </dependency>
+    <!-- The version that java-keyring uses. -->
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna-platform</artifactId>
+      <version>5.13.0</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -271,8 +271,17 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.hearth.adapter.keychain..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("com.github.javakeyring..", "org.freedesktop..", "com.sun.jna..")
+            .resideInAnyPackage("com.github.javakeyring..", "org.freedesktop..")
             .because("only the keychain adapter depends on the operating system's keychain");
+
+    @ArchTest
+    static final ArchRule JNA_IS_CONFINED = noClasses()
+            .that()
+            .doNotHaveSimpleName("WindowsAcl")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.sun.jna..")
+            .because("JNA unpacks a native library, so it is used only to look up Windows accounts");
 
     @ArchTest
     static final ArchRule FABRIC8_IS_CONFINED = noClasses()

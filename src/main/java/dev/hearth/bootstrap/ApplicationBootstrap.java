@@ -7,6 +7,7 @@ import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.cli.OutputStyle;
+import dev.hearth.cli.StandardStreams;
 import dev.hearth.cli.Terminal;
 import dev.hearth.cli.WindowRequest;
 import dev.hearth.domain.problem.Problem;
@@ -65,6 +66,8 @@ public final class ApplicationBootstrap {
                 this::createRealAdapters, this::createPracticeAdapters, new JacksonJsonFormat(), this::openWindow);
         return command.withDefaultStyle(OutputStyle::detect)
                 .createCommandLine(arguments)
+                .setOut(StandardStreams.out())
+                .setErr(StandardStreams.err())
                 .setExecutionExceptionHandler((thrown, commandLine, parsed) -> {
                     errorHandler.uncaughtException(Thread.currentThread(), thrown);
                     return commandLine.getCommandSpec().exitCodeOnExecutionException();

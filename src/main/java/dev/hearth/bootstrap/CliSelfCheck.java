@@ -4,6 +4,7 @@ package dev.hearth.bootstrap;
 import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
+import dev.hearth.support.AtomicFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -17,11 +18,11 @@ import java.util.function.Supplier;
 record CliSelfCheck(Supplier<? extends Adapters> adaptersFactory) {
     String check() throws Exception {
         run(ExitCodes.OK, "practice", "--headless");
-        // Temporary files are readable only by their owner, as a secrets file must be.
         Path plan = Files.createTempFile("hearth", ".yaml");
         Path secrets = Files.createTempFile("hearth", ".yaml");
         try (Adapters adapters = adaptersFactory.get()) {
             adapters.planFiles().write(adapters.initialDraft(), plan);
+            AtomicFile.restrictToOwner(secrets);
             Files.writeString(secrets, "ssh-password: practice\nsudo-password: practice\n");
             run(ExitCodes.BROKEN, "status", plan.toString(), "--secrets", secrets.toString());
         } finally {

@@ -11,6 +11,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
+import dev.hearth.node.NodeScripts;
 import dev.hearth.port.PreferencesStore;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
@@ -37,8 +38,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Exercises every part of an installation once: texts, fonts, an off-screen window, every page, a build on the
- * simulated homelab, and commands. It reads no user data and leaves no files behind.
+ * Exercises every part of an installation once: texts, node scripts, fonts, an off-screen window, every page, a build
+ * on the simulated homelab, and commands. It reads no user data and leaves no files behind.
  */
 final class InstallationSelfCheck {
     private static final String GLASS_PLATFORM_PROPERTY = "glass.platform";
@@ -60,6 +61,7 @@ final class InstallationSelfCheck {
     static int run(PrintWriter out, boolean includeWindow) throws ProblemException {
         InstallationSelfCheck check = new InstallationSelfCheck(out);
         check.runCheck("texts", check::checkTexts);
+        check.runCheck("scripts", () -> checkLineEndings(NodeScripts.all()));
         if (includeWindow) {
             // The user can select the native toolkit by setting the same property.
             if (System.getProperty(GLASS_PLATFORM_PROPERTY) == null) {
@@ -82,6 +84,14 @@ final class InstallationSelfCheck {
             texts.get("problem." + code.id() + ".fix");
         }
         return ProblemCode.values().length + " problems";
+    }
+
+    /** A build from a checkout with CRLF line endings would fail on every node. */
+    static String checkLineEndings(List<String> scripts) {
+        if (scripts.stream().anyMatch(script -> script.contains("\r"))) {
+            throw new IllegalStateException("the node scripts have CRLF line endings; build from a fresh Git clone");
+        }
+        return scripts.size() + " scripts";
     }
 
     private void checkWindow(MainWindow window) {

@@ -76,13 +76,21 @@ final class SingleInstance implements AutoCloseable {
             AtomicFile.createPrivateDirectories(socket.toAbsolutePath().resolveSibling("."));
             // Remove the socket of a process that was killed.
             Files.deleteIfExists(socket);
-            ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-            server.bind(UnixDomainSocketAddress.of(socket));
-            SingleInstance instance = new SingleInstance(socket, server);
+            SingleInstance instance = new SingleInstance(socket, bind(socket));
             Thread.ofVirtual().name("one-window").start(() -> instance.listen(activationHandler));
             return Optional.of(instance);
         } catch (IOException | UnsupportedOperationException e) {
             return Optional.empty();
+        }
+    }
+
+    private static ServerSocketChannel bind(Path socket) throws IOException {
+        ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            return server.bind(UnixDomainSocketAddress.of(socket));
+        } catch (IOException | RuntimeException e) {
+            server.close();
+            throw e;
         }
     }
 

@@ -6,6 +6,9 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.support.OperatingSystem;
+import dev.hearth.support.ShellQuoting;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -33,17 +36,24 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
             terminal.printLine("    " + address + " " + String.join(" ", access.publishedHosts(platform)));
             if (platform.certificates() instanceof CertificateSource.PrivateCa) {
                 terminal.printMessage("done.authority", Map.of());
+                OperatingSystem os = OperatingSystem.current();
+                String secret = "-n " + access.rootCaSecret().namespace() + " get secret "
+                        + access.rootCaSecret().name();
                 terminal.printMessage(
-                        "cli.reach.authority",
+                        os == OperatingSystem.WINDOWS ? "cli.reach.authority.windows" : "cli.reach.authority",
                         Map.of(
                                 "command",
-                                "kubectl --kubeconfig '%s' -n %s get secret %s -o jsonpath='{.data.tls\\.crt}' | base64 -d > %s-ca.crt"
-                                        .formatted(
-                                                access.kubeconfig(name),
-                                                access.rootCaSecret().namespace(),
-                                                access.rootCaSecret().name(),
-                                                name)));
+                                saveCaCommand(access.kubeconfig(name).toString(), secret, name + "-ca.crt", os)));
             }
         }
+    }
+
+    /** Windows has no base64 command, and a redirection in Windows PowerShell would write UTF-16. */
+    static String saveCaCommand(String kubeconfig, String getSecret, String file, OperatingSystem os) {
+        String query = " " + getSecret + " -o jsonpath='{.data.tls\\.crt}'";
+        return os == OperatingSystem.WINDOWS
+                ? "[IO.File]::WriteAllBytes(\"$PWD\\" + file + "\", [Convert]::FromBase64String((kubectl --kubeconfig "
+                        + ShellQuoting.quoteForPowerShell(kubeconfig) + query + ")))"
+                : "kubectl --kubeconfig " + ShellQuoting.quote(List.of(kubeconfig)) + query + " | base64 -d > " + file;
     }
 }

@@ -7,7 +7,6 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight;
 import java.io.PrintWriter;
-import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -57,8 +56,8 @@ public final class Terminal {
      */
     public static Terminal forCurrentProcess(JsonFormat jsonFormat, String... args) {
         return new Terminal(
-                new PrintWriter(System.out, true, Charset.defaultCharset()),
-                new PrintWriter(System.err, true, Charset.defaultCharset()),
+                StandardStreams.out(),
+                StandardStreams.err(),
                 Texts.forLocale(Locale.getDefault()),
                 List.of(args).contains(JSON_OPTION),
                 jsonFormat);

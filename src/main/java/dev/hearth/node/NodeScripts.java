@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 
 /** The longer scripts that are sent to nodes, loaded from resources. */
-final class NodeScripts {
+public final class NodeScripts {
     static final String FACTS = load("survey.sh");
     static final String LEFTOVERS = load("leftovers.sh");
     static final String PROCESS = load("process.sh");
@@ -18,6 +19,10 @@ final class NodeScripts {
     static final String CONNECTIVITY = load("mesh.pl");
 
     private NodeScripts() {}
+
+    public static List<String> all() {
+        return List.of(FACTS, LEFTOVERS, PROCESS, UNINSTALL, REMEDIATION, RESET, CONNECTIVITY);
+    }
 
     private static String load(String name) {
         try (InputStream in = Objects.requireNonNull(NodeScripts.class.getResourceAsStream(name))) {

@@ -24,6 +24,14 @@ public interface LocalNetwork {
     TcpProbeResult probeTcp(Ipv4 address, int port, Duration timeout) throws InterruptedException;
 
     /**
+     * Works like {@link #probeTcp}, but may report a closed port as silent on a system that reports refusals late. A
+     * scan of many addresses cannot wait for them, and finds those hosts in the ARP table instead.
+     */
+    default TcpProbeResult scanTcp(Ipv4 address, int port, Duration timeout) throws InterruptedException {
+        return probeTcp(address, port, timeout);
+    }
+
+    /**
      * Requests {@code https://address:6443/ping} without verifying the certificate, and reports both the response and
      * the certificate.
      *

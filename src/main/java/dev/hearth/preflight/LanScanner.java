@@ -155,7 +155,7 @@ public final class LanScanner implements NetworkScanner {
         SortedSet<Integer> open = new TreeSet<>();
         boolean present = false;
         for (int port : PORTS) {
-            TcpProbeResult result = network.probeTcp(target, port, CONNECT_TIMEOUT);
+            TcpProbeResult result = network.scanTcp(target, port, CONNECT_TIMEOUT);
             present |= result.state() != TcpProbeResult.State.SILENT;
             if (result.state() == TcpProbeResult.State.OPEN) {
                 open.add(port);

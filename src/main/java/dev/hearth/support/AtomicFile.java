@@ -56,6 +56,9 @@ public final class AtomicFile {
         Path temporary =
                 Files.createTempFile(folder, "." + target.getFileName() + ".", ".tmp", ownerOnlyAttributes(folder));
         try {
+            if (!isPosix(folder)) {
+                WindowsAcl.restrictToOwner(temporary);
+            }
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
                 ByteBuffer buffer = ByteBuffer.wrap(content);
                 while (buffer.hasRemaining()) {
@@ -63,8 +66,8 @@ public final class AtomicFile {
                 }
                 channel.force(true);
             }
-            if (isPosix(folder) && Files.exists(target)) {
-                Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(target));
+            if (Files.exists(target)) {
+                copyPermissions(target, temporary);
             }
             hook.onWritten(temporary);
             move(temporary, target);
@@ -77,6 +80,16 @@ public final class AtomicFile {
     public static void restrictToOwner(Path file) throws IOException {
         if (isPosix(file)) {
             Files.setPosixFilePermissions(file, OWNER_ONLY);
+        } else {
+            WindowsAcl.restrictToOwner(file);
+        }
+    }
+
+    private static void copyPermissions(Path from, Path to) throws IOException {
+        if (isPosix(from)) {
+            Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+        } else {
+            WindowsAcl.copy(from, to);
         }
     }
 
@@ -92,7 +105,7 @@ public final class AtomicFile {
         if (isPosix(folder)) {
             Files.createDirectories(folder, PosixFilePermissions.asFileAttribute(OWNER_ONLY_DIRECTORY));
         } else {
-            Files.createDirectories(folder);
+            WindowsAcl.restrictToOwner(Files.createDirectories(folder));
         }
     }
 
@@ -143,9 +156,9 @@ public final class AtomicFile {
 
     private static void move(Path from, Path to) throws IOException {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            FileMover.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (AtomicMoveNotSupportedException e) {
-            Files.move(from, to, StandardCopyOption.REPLACE_EXISTING);
+            FileMover.move(from, to, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

@@ -33,6 +33,11 @@ public final class ShellQuoting {
                 .collect(Collectors.joining(" "));
     }
 
+    /** Quotes an argument for PowerShell, which also ends a string at a typographic single quote. */
+    public static String quoteForPowerShell(String argument) {
+        return "'" + argument.replaceAll("['‘’‚‛]", "$0$0") + "'";
+    }
+
     private static String quote(String argument) {
         StringBuilder quoted = new StringBuilder("'");
         for (int i = 0; i < argument.length(); i++) {

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.desktop;
 
 import dev.hearth.port.SleepAndNotificationService;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class CommandSleepAndNotificationService implements SleepAndNotific
     }
 
     public static CommandSleepAndNotificationService forCurrentOs() {
-        return new CommandSleepAndNotificationService(DesktopCommands.forOs(System.getProperty("os.name")));
+        return new CommandSleepAndNotificationService(DesktopCommands.forOs(OperatingSystem.current()));
     }
 
     /** A process that inhibits sleep for as long as it runs. */

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.desktop;
 
+import dev.hearth.support.OperatingSystem;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The desktop commands of one operating system, in order of preference. User-supplied text is always a separate
@@ -20,14 +20,12 @@ interface DesktopCommands {
     /** Returns commands that show a notification and exit. */
     List<List<String>> notifyCommands(String title, String text);
 
-    /**
-     * Returns the commands for an operating system.
-     *
-     * @param os the value of the os.name property
-     */
-    static DesktopCommands forOs(String os) {
-        String system = os.toLowerCase(Locale.ROOT);
-        return system.startsWith("windows") ? new Windows() : system.startsWith("mac") ? new Mac() : new Linux();
+    static DesktopCommands forOs(OperatingSystem os) {
+        return switch (os) {
+            case LINUX -> new Linux();
+            case MACOS -> new Mac();
+            case WINDOWS -> new Windows();
+        };
     }
 
     /**
@@ -104,6 +102,7 @@ interface DesktopCommands {
                     "display notification (item 2 of argv) with title (item 1 of argv)",
                     "-e",
                     "end run",
+                    "--",
                     title,
                     text));
         }
@@ -123,7 +122,7 @@ interface DesktopCommands {
         @Override
         public List<List<String>> inhibitSleepCommands(String reason, long pid) {
             return List.of(List.of(
-                    "powershell.exe",
+                    OperatingSystem.windowsPowerShell(),
                     "-NoProfile",
                     "-NonInteractive",
                     "-EncodedCommand",

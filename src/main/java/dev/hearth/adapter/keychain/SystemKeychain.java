@@ -9,6 +9,7 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Keychain;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,12 +31,19 @@ public final class SystemKeychain implements Keychain {
     private final KeychainBackend backend;
 
     public SystemKeychain(ClusterStore clusters) {
-        this(clusters, new JavaKeyringBackend());
+        this(clusters, systemBackend());
     }
 
     SystemKeychain(ClusterStore clusters, KeychainBackend backend) {
         this.clusters = clusters;
         this.backend = backend;
+    }
+
+    private static KeychainBackend systemBackend() {
+        return OperatingSystem.current() == OperatingSystem.WINDOWS
+                ? new SplittingKeychainBackend(
+                        new JavaKeyringBackend(), SplittingKeychainBackend.CREDENTIAL_MANAGER_MAX_LENGTH)
+                : new JavaKeyringBackend();
     }
 
     @Override

@@ -4,6 +4,7 @@ package dev.hearth.adapter.network;
 import dev.hearth.adapter.TimeLimiter;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.port.LocalNetwork.Neighbor;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,7 +28,7 @@ final class SystemNetworkTables {
                 RouteTableParser::parseLinux,
                 List.of("/usr/sbin/netstat", "-rn", "-f", "inet"),
                 RouteTableParser::parseMacOs,
-                List.of("route.exe", "print", "-4", "0.0.0.0"),
+                List.of(OperatingSystem.windowsProgram("System32", "route.exe"), "print", "-4", "0.0.0.0"),
                 RouteTableParser::parseWindows);
     }
 
@@ -38,26 +38,26 @@ final class SystemNetworkTables {
                 ArpTableParser::parseLinux,
                 List.of("/usr/sbin/arp", "-an"),
                 ArpTableParser::parseMacOs,
-                List.of("arp.exe", "-a"),
+                List.of(OperatingSystem.windowsProgram("System32", "arp.exe"), "-a"),
                 ArpTableParser::parseWindows);
     }
 
     /** Returns the DHCP leases. An address that was leased more than once has several, with the latest last. */
     static List<DhcpLease> leases(List<String> interfaceNames) {
-        String osName = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
-        List<List<String>> commands = osName.startsWith("windows")
-                ? List.of(List.of(
-                        System.getenv().getOrDefault("SystemRoot", "C:\\Windows")
-                                + "\\System32\\WindowsPowerShell\\v1.0\\powershell.exe",
+        List<List<String>> commands = switch (OperatingSystem.current()) {
+            case LINUX -> List.of(List.of("nmcli", "-t", "-f", "DHCP4", "device", "show"));
+            case MACOS ->
+                interfaceNames.stream()
+                        .map(interfaceName -> List.of("/usr/sbin/ipconfig", "getpacket", interfaceName))
+                        .toList();
+            case WINDOWS ->
+                List.of(List.of(
+                        OperatingSystem.windowsPowerShell(),
                         "-NoProfile",
                         "-NonInteractive",
                         "-Command",
-                        DhcpLeaseParser.WINDOWS_SCRIPT))
-                : osName.startsWith("mac")
-                        ? interfaceNames.stream()
-                                .map(interfaceName -> List.of("/usr/sbin/ipconfig", "getpacket", interfaceName))
-                                .toList()
-                        : List.of(List.of("nmcli", "-t", "-f", "DHCP4", "device", "show"));
+                        DhcpLeaseParser.WINDOWS_SCRIPT));
+        };
         List<DhcpLease> found = new ArrayList<>();
         for (String folder : List.of("/run/systemd/netif/leases", "/var/lib/dhcp", "/var/lib/dhclient")) {
             try (Stream<Path> files = Files.list(Path.of(folder))) {
@@ -88,19 +88,12 @@ final class SystemNetworkTables {
             Function<String, List<T>> mac,
             List<String> windowsCommand,
             Function<String, List<T>> windows) {
-        String osName = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         try {
-            if (osName.startsWith("windows")) {
-                List<String> command = new ArrayList<>(windowsCommand);
-                command.set(
-                        0,
-                        System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\System32\\"
-                                + command.getFirst());
-                return windows.apply(runCommand(command, COMMAND_TIMEOUT));
-            }
-            return osName.startsWith("mac")
-                    ? mac.apply(runCommand(macCommand, COMMAND_TIMEOUT))
-                    : linux.apply(Files.readString(Path.of(file)));
+            return switch (OperatingSystem.current()) {
+                case LINUX -> linux.apply(Files.readString(Path.of(file)));
+                case MACOS -> mac.apply(runCommand(macCommand, COMMAND_TIMEOUT));
+                case WINDOWS -> windows.apply(runCommand(windowsCommand, COMMAND_TIMEOUT));
+            };
         } catch (IOException e) {
             return List.of();
         } catch (InterruptedException e) {

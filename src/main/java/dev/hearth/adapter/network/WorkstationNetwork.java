@@ -7,6 +7,7 @@ import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Inet4Address;
@@ -74,6 +75,19 @@ public final class WorkstationNetwork implements LocalNetwork {
 
     @Override
     public TcpProbeResult probeTcp(Ipv4 address, int port, Duration timeout) throws InterruptedException {
+        return scanTcp(address, port, allowForLateRefusal(timeout, OperatingSystem.current()));
+    }
+
+    /**
+     * Extends a timeout so that a closed port is not mistaken for a host that is down. Windows repeats a refused SYN
+     * for about two seconds before it reports the refusal.
+     */
+    static Duration allowForLateRefusal(Duration timeout, OperatingSystem os) {
+        return os == OperatingSystem.WINDOWS ? timeout.plusMillis(2500) : timeout;
+    }
+
+    @Override
+    public TcpProbeResult scanTcp(Ipv4 address, int port, Duration timeout) throws InterruptedException {
         long start = System.nanoTime();
         try {
             TimeLimiter.call(timeout.plus(TimeLimiter.TLS_GRACE_PERIOD), () -> connect(address, port, timeout));
@@ -122,7 +136,7 @@ public final class WorkstationNetwork implements LocalNetwork {
      */
     @Override
     public Duration neighborExpiry() {
-        return Duration.ofSeconds(System.getProperty("os.name", "").startsWith("Linux") ? 9 : 0);
+        return Duration.ofSeconds(OperatingSystem.current() == OperatingSystem.LINUX ? 9 : 0);
     }
 
     @Override

@@ -12,8 +12,10 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.ssh.SshPublicKey;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -105,6 +107,10 @@ final class SshErrorMapper {
     }
 
     static Problem connectProblem(SshAccess access, Exception e) {
+        return connectProblem(access, e, OperatingSystem.current());
+    }
+
+    static Problem connectProblem(SshAccess access, Exception e, OperatingSystem os) {
         Map<String, String> args = Map.of("host", access.host(), "port", Integer.toString(access.port()));
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnknownHostException) {
@@ -121,6 +127,12 @@ final class SshErrorMapper {
                     && String.valueOf(cause.getMessage()).startsWith("Network is unreachable")) {
                 return Problem.blocking(ProblemCode.SSH_UNREACHABLE, args)
                         .withArg("code", "no-route")
+                        .withRetry(RetryHint.SOON);
+            }
+            // macOS 15 and later report a missing Local Network permission as EHOSTUNREACH (Apple's TN3179).
+            if (cause instanceof NoRouteToHostException && os == OperatingSystem.MACOS) {
+                return Problem.blocking(ProblemCode.SSH_UNREACHABLE, args)
+                        .withArg("code", "local-network")
                         .withRetry(RetryHint.SOON);
             }
             if (cause instanceof ConnectException) {

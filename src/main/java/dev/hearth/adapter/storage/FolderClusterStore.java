@@ -10,6 +10,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileMover;
 import dev.hearth.support.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ public final class FolderClusterStore implements ClusterStore {
             if (!target.equals(folder) && !Files.exists(target)) {
                 // A rename saves the draft with its new name and then moves the folder. Complete one that was
                 // interrupted before the move.
-                Files.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
+                FileMover.move(folder, target, StandardCopyOption.ATOMIC_MOVE);
                 return summarize(target);
             }
             return Optional.of(new StoredCluster(
@@ -157,7 +158,7 @@ public final class FolderClusterStore implements ClusterStore {
         save(source, draft);
         try {
             // The file system rejects the move if a non-empty folder has that name.
-            Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+            FileMover.move(source, target, StandardCopyOption.ATOMIC_MOVE);
             AtomicFile.syncDirectory(root);
         } catch (FileSystemException e) {
             save(source, before);
@@ -310,7 +311,7 @@ public final class FolderClusterStore implements ClusterStore {
     private ProblemException quarantine(Path file, String detail) throws ProblemException {
         Path backup = file.resolveSibling(file.getFileName() + ".corrupt-" + BACKUP_TIMESTAMP.format(clock.instant()));
         try {
-            Files.move(file, backup);
+            FileMover.move(file, backup);
         } catch (IOException e) {
             throw unwritable(file, e);
         }

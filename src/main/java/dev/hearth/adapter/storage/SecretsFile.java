@@ -8,6 +8,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.support.AtomicFile;
 import dev.hearth.support.TextFile;
+import dev.hearth.support.WindowsAcl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public final class SecretsFile {
     /**
      * Reads the secrets.
      *
-     * @throws ProblemException SECRETS_FILE_EXPOSED if anyone but the owner has POSIX permissions on the file, or
+     * @throws ProblemException SECRETS_FILE_EXPOSED if anyone but the owner can access the file, or
      *     SECRETS_FILE_UNREADABLE with only the location of the error
      */
     public static Map<SecretRef, Secret> read(Path file) throws ProblemException {
@@ -103,6 +104,17 @@ public final class SecretsFile {
 
     private static void requireOwnerOnly(Path file) throws IOException, ProblemException {
         if (!AtomicFile.isPosix(file)) {
+            List<String> accounts = WindowsAcl.findOtherAccounts(file);
+            if (!accounts.isEmpty()) {
+                throw Problem.blocking(
+                                ProblemCode.SECRETS_FILE_EXPOSED,
+                                Map.of(
+                                        "code", "acl",
+                                        "file", file.toString(),
+                                        "found", String.join(", ", accounts),
+                                        "user", System.getProperty("user.name")))
+                        .asException();
+            }
             return;
         }
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);

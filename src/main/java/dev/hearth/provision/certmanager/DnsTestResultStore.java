@@ -9,12 +9,13 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -91,10 +92,7 @@ final class DnsTestResultStore {
         StringWriter text = new StringWriter();
         try {
             properties.store(text, null);
-            Path tempFile = file.resolveSibling(file.getFileName() + ".part");
-            Files.createDirectories(file.toAbsolutePath().getParent());
-            Files.writeString(tempFile, text.toString());
-            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8), AtomicFile::restrictToOwner);
         } catch (IOException e) {
             throw new ProblemException(
                     Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))

@@ -26,7 +26,9 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.sealing.SealingCertificate;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.sealing.SealingScope;
+import dev.hearth.support.AtomicFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -218,7 +220,8 @@ final class WriteRecoveryKitStep implements Step {
 
     private void writeMarker() throws ProblemException {
         try {
-            Files.writeString(markerFile(), recovery.file());
+            AtomicFile.replace(
+                    markerFile(), recovery.file().getBytes(StandardCharsets.UTF_8), AtomicFile::restrictToOwner);
         } catch (IOException e) {
             throw new ProblemException(
                     Problem.blocking(

@@ -3,9 +3,11 @@ package dev.hearth.ui.window;
 
 import dev.hearth.port.SleepAndNotificationService;
 import dev.hearth.port.SleepAndNotificationService.SleepInhibition;
+import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import javafx.application.HostServices;
@@ -23,7 +25,23 @@ record NativeDesktopIntegration(HostServices services, Stage owner, SleepAndNoti
 
     @Override
     public void openFolder(Path folder) {
-        services.showDocument(folder.toUri().toString());
+        if (OperatingSystem.current() != OperatingSystem.WINDOWS || !openInExplorer(folder)) {
+            services.showDocument(folder.toUri().toString());
+        }
+    }
+
+    /** Windows opens a file URL in the web browser, so Explorer has to be started directly. */
+    private static boolean openInExplorer(Path folder) {
+        try {
+            // Explorer splits an unquoted argument at commas. A Windows path cannot contain quotes.
+            new ProcessBuilder(OperatingSystem.windowsProgram("explorer.exe"), "\"" + folder.toAbsolutePath() + "\"")
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.port.SleepAndNotificationService.SleepInhibition;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,9 +103,17 @@ class CommandSleepAndNotificationServiceIT {
     }
 
     @Test
+    void endsOsascriptOptionsBeforeTitle() {
+        List<String> command = DesktopCommands.forOs(OperatingSystem.MACOS)
+                .notifyCommands("-e", "text")
+                .getFirst();
+        assertEquals(List.of("--", "-e", "text"), command.subList(command.size() - 3, command.size()));
+    }
+
+    @Test
     void passesUserTextAsArgumentsNotScript() {
         String name = "a\"; do shell script \"x";
-        for (String os : List.of("Linux", "Mac OS X")) {
+        for (OperatingSystem os : List.of(OperatingSystem.LINUX, OperatingSystem.MACOS)) {
             for (List<String> command : DesktopCommands.forOs(os).notifyCommands(name, "text")) {
                 assertEquals(
                         1,
@@ -116,7 +125,8 @@ class CommandSleepAndNotificationServiceIT {
                         command.toString());
             }
         }
-        assertTrue(
-                DesktopCommands.forOs("Windows 11").notifyCommands(name, "text").isEmpty());
+        assertTrue(DesktopCommands.forOs(OperatingSystem.WINDOWS)
+                .notifyCommands(name, "text")
+                .isEmpty());
     }
 }

@@ -12,6 +12,7 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.LocalNetwork.LocalInterface;
 import dev.hearth.port.LocalNetwork.TcpProbeResult;
+import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -46,6 +47,13 @@ class WorkstationNetworkIT {
         TcpProbeResult result = network.probeTcp(LOOPBACK, port, LONG_TIMEOUT);
         assertEquals(TcpProbeResult.State.REFUSED, result.state());
         assertNotNull(result.rtt());
+    }
+
+    @Test
+    void outlastsSynRetransmissionsOnlyOnWindows() {
+        Duration timeout = Duration.ofSeconds(1);
+        assertEquals(Duration.ofMillis(3500), WorkstationNetwork.allowForLateRefusal(timeout, OperatingSystem.WINDOWS));
+        assertEquals(timeout, WorkstationNetwork.allowForLateRefusal(timeout, OperatingSystem.MACOS));
     }
 
     @Test

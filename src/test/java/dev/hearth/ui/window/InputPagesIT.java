@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.ui.fx.Theme;
@@ -20,9 +22,11 @@ import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -128,8 +132,10 @@ class InputPagesIT {
     }
 
     @Test
-    void warnsIfNoDeviceRespondsToScan() {
-        adapters.networkScanner = (targets, nodes, progress) -> NetworkScanResult.NONE;
+    void warnsIfOnlyThisComputerRespondsToScan() {
+        DiscoveredDevice workstation =
+                new DiscoveredDevice(Ipv4.of("192.168.1.150"), Instant.EPOCH, new TreeSet<>(), "", "");
+        adapters.networkScanner = (targets, nodes, progress) -> NetworkScanResult.of(List.of(workstation));
         open(PageId.NETWORK);
 
         Fx.run(() -> ((Button) find("look")).fire());

@@ -8,6 +8,7 @@ import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.DhcpRangeAdvice;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.i18n.Texts;
+import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
@@ -78,7 +79,10 @@ final class AddressConflictsCard extends CachingVBox {
         deviceCheckBoxes.clear();
         boolean unverified = model.offlineProperty().get() || model.scan().isScanInconclusive();
         if (unverified) {
-            String key = model.offlineProperty().get() ? "network.offline" : "network.no-response";
+            String noResponse = OperatingSystem.current() == OperatingSystem.MACOS
+                    ? "network.no-response.macos"
+                    : "network.no-response";
+            String key = model.offlineProperty().get() ? "network.offline" : noResponse;
             rows.getChildren().add(problemRow("network", Icon.WARNING, "h-warn", texts.get(key)));
         }
         if (model.noFreeAddressesProperty().getValue()) {

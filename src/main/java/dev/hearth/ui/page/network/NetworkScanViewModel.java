@@ -6,6 +6,7 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
@@ -156,8 +157,12 @@ public final class NetworkScanViewModel {
 
     /** Returns whether a scan has finished without any response, not even from the router. It then proves nothing. */
     boolean isScanInconclusive() {
+        // This computer responds to its own probes even if a firewall or macOS blocks access to the network.
+        Optional<AddressRange> workstation = claims.getValue().flatMap(all -> all.of(AddressOwner.DESKTOP));
         return state.get().lastScan().isPresent()
-                && model.occupancyProperty().get().devices().isEmpty();
+                && model.occupancyProperty().get().devices().keySet().stream()
+                        .allMatch(address ->
+                                workstation.filter(own -> own.contains(address)).isPresent());
     }
 
     /** The devices found by the workstation or by nodes. */

@@ -6,6 +6,7 @@ import dev.hearth.domain.network.AddressMap;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.i18n.Texts;
+import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
@@ -63,15 +64,16 @@ final class SubnetMapCard extends CachingVBox {
         bar.setId("address-bar");
         bar.onMoved(model::move);
         bar.onDropped(model.history()::commit);
+        String hint = texts.get(OperatingSystem.current() == OperatingSystem.MACOS ? "map.hint.macos" : "map.hint");
         Label cursorLabel = Labels.wrapping("", "h-small", "h-muted");
         cursorLabel.setId("map-cursor");
         cursorLabel
                 .textProperty()
                 .bind(Bindings.when(map.descriptionProperty().isEmpty())
-                        .then(texts.get("map.hint"))
+                        .then(hint)
                         .otherwise(map.descriptionProperty()));
         // Reserve the hint's space, so that the layout does not shift when an address replaces it.
-        Label spacer = Labels.wrapping(texts.get("map.hint"), "h-small");
+        Label spacer = Labels.wrapping(hint, "h-small");
         spacer.setVisible(false);
         StackPane cursorArea = new StackPane(spacer, cursorLabel);
         cursorArea.setAlignment(Pos.TOP_LEFT);

@@ -7,6 +7,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Ssh;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.Preflight;
+import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.UndoHistory;
@@ -265,7 +266,7 @@ public final class NodesViewModel implements PageModel {
     }
 
     List<String> keySetupCommands() {
-        return SshKeySetupCommands.of(model.get());
+        return SshKeySetupCommands.of(model.get(), OperatingSystem.current());
     }
 
     /** Goes to the next page without contacting the nodes. The checks must still pass before the build. */
