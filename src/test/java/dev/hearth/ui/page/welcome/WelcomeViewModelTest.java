@@ -182,7 +182,7 @@ class WelcomeViewModelTest {
     @Test
     void reportsUnparsablePlanFileAsSingleProblem() throws Exception {
         welcome = createViewModel();
-        open("name: home\nnodes:\n\t- name: a\n");
+        open("name: home\nnodes:\n  - name: a: b\n");
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
         assertEquals("3", welcome.problems().getValue().getFirst().args().get("line"));
 
