@@ -29,10 +29,6 @@ fi
 
 if [ -f /sys/fs/cgroup/cgroup.controllers ]; then say cgroup.controllers "$(cat /sys/fs/cgroup/cgroup.controllers)"
 else say cgroup.controllers "$(awk '$4 == 1 {printf "%s ", $1}' /proc/cgroups 2>/dev/null)"; fi
-if [ ! -f /sys/fs/cgroup/cgroup.controllers ]; then
-  grep -qsE '^[^#]*(failCgroupV1"?: *|fail-cgroupv1=)false' /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/*.conf /etc/rancher/k3s/config.yaml.d/*.yaml \
-    || say cgroup.v1 refused
-fi
 # The kernel command line of a Raspberry Pi. If the file has moved to the first path, the second holds only a notice.
 for f in /boot/firmware/cmdline.txt /boot/cmdline.txt; do
   [ -f "$f" ] || continue

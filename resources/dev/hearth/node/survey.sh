@@ -116,6 +116,13 @@ done
 for k in net.ipv4.ip_forward fs.inotify.max_user_instances fs.inotify.max_user_watches kernel.keys.root_maxkeys net.ipv4.conf.all.rp_filter net.ipv4.conf.all.arp_ignore net.ipv4.conf.all.arp_filter; do
   f=/proc/sys/$(printf %s "$k" | tr . /); [ -r "$f" ] && say os.sysctl "$k $(cat "$f")"
 done
+if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
+  say os.cgroup v2; say os.controllers "$(cat /sys/fs/cgroup/cgroup.controllers)"
+else
+  say os.cgroup v1; say os.controllers "$(awk '$4 == 1 {printf "%s ", $1}' /proc/cgroups 2>/dev/null)"
+  grep -qsE '^[^#]*(failCgroupV1"?: *|fail-cgroupv1=)false' /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/*.conf /etc/rancher/k3s/config.yaml.d/*.yaml \
+    && say os.cgroup-v1 allowed
+fi
 
 # Brief mode skips the disk and CPU tests.
 [ "${5:-}" = brief ] && { echo end=ok; exit 0; }
@@ -131,13 +138,6 @@ done
 say os.init "$(cat /proc/1/comm 2>/dev/null)"
 say os.virt "$(systemd-detect-virt 2>/dev/null)"
 [ -e /dev/kmsg ] || say os.kmsg missing
-if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
-  say os.cgroup v2; say os.controllers "$(cat /sys/fs/cgroup/cgroup.controllers)"
-else
-  say os.cgroup v1; say os.controllers "$(awk '$4 == 1 {printf "%s ", $1}' /proc/cgroups 2>/dev/null)"
-  grep -qsE '^[^#]*(failCgroupV1"?: *|fail-cgroupv1=)false' /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/*.conf /etc/rancher/k3s/config.yaml.d/*.yaml \
-    && say os.cgroup-v1 allowed
-fi
 for m in overlay br_netfilter nf_conntrack vxlan; do
   if [ -d "/sys/module/$m" ] || grep -qw "$m" /proc/modules 2>/dev/null || grep -qs "/$m.ko" "/lib/modules/$(uname -r)/modules.builtin"; then s=loaded
   elif [ ! -d "/lib/modules/$(uname -r)" ]; then s=unknown

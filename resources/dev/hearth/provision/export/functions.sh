@@ -208,6 +208,12 @@ raise_limits() { # NODE PATH HEADER KEY MINIMUM...: raises sysctl values that ar
   fi
 }
 
+allow_cgroup_v1() { # NODE PATH: lets the kubelet of Kubernetes 1.35 and later start on a node that uses cgroup v1
+  if on "$1" test ! -f /sys/fs/cgroup/cgroup.controllers; then
+    printf '%s\n' 'apiVersion: kubelet.config.k8s.io/v1beta1' 'kind: KubeletConfiguration' 'failCgroupV1: false' | put "$1" "$2" 0600
+  fi
+}
+
 sha256_of() { # FILE
   { sha256sum "$1" 2>/dev/null || shasum -a 256 "$1"; } | cut -d ' ' -f 1
 }

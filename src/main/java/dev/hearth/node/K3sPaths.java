@@ -13,7 +13,6 @@ public final class K3sPaths {
     public static final String REGISTRIES = "/etc/rancher/k3s/registries.yaml";
     public static final String KUBECONFIG = "/etc/rancher/k3s/k3s.yaml";
     public static final String DATA = "/var/lib/rancher/k3s";
-    public static final String CGROUP_V1_OPT_OUT = DATA + "/agent/etc/kubelet.conf.d/50-hearth-cgroup-v1.conf";
     public static final String TOKEN = "/var/lib/rancher/k3s/server/token";
     public static final String AGENT_TOKEN = "/var/lib/rancher/k3s/server/agent-token";
     public static final String SNAPSHOTS = "/var/lib/rancher/k3s/server/db/snapshots";

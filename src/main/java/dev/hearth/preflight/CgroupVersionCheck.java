@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
-import dev.hearth.domain.cluster.Remediation;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.port.Preflight.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports cgroup v1, on which the kubelet of Kubernetes 1.35 and later does not start by default (KEP-5573). */
+/**
+ * Reports cgroup v1, on which the kubelet of Kubernetes 1.35 and later does not start by default (KEP-5573). The
+ * finding does not stop a build, because the build writes the opt-out.
+ */
 final class CgroupVersionCheck {
     private CgroupVersionCheck() {}
 
@@ -23,9 +25,9 @@ final class CgroupVersionCheck {
                 .map(version -> version.major() > 1 || version.minor() >= 35)
                 .orElse(true);
         NodeCheck check = NodeCheck.forNewNodes(
-                Remediation.CGROUP_V1.checkId(),
+                "os.cgroupv1",
                 node -> refused && node.survey().first("os.cgroup-v1").isEmpty()
-                        ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_CGROUP_V1, "cgroup v1", "cgroup v2")
+                        ? CheckResult.info(ProblemCode.PREFLIGHT_CGROUP_V1, "cgroup v1")
                         : CheckResult.ok("cgroup v1"));
         return nodes.stream()
                 .filter(CgroupVersionCheck::usesV1)

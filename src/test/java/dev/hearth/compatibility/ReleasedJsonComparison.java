@@ -23,7 +23,7 @@ final class ReleasedJsonComparison {
     private static final Set<String> SAMPLED_EVENTS = Set.of("step-probing", "step-progress", "step-verifying");
 
     /** Fields with text for people. They must be present and not blank, but may be reworded. */
-    private static final Set<String> SENTENCE_FIELDS = Set.of("evidence", "why", "note", "polled", "answer");
+    private static final Set<String> SENTENCE_FIELDS = Set.of("evidence", "why", "note", "polled", "answer", "detail");
 
     /**
      * Matches the subjects of planned changes in the recorded output that are English phrases, which may be reworded.

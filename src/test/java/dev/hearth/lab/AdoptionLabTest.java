@@ -75,8 +75,7 @@ class AdoptionLabTest {
                         "--key",
                         Lab.SSH_KEY.toString())
                 .assertSuccess();
-        hearth.plan()
-                .append(PlanFile.releasesSection() + "accepted: [node3/os.virt, node3/time.sync, node3/os.cgroupv1]\n");
+        hearth.plan().append(PlanFile.releasesSection() + "accepted: [node3/os.virt, node3/time.sync]\n");
         return hearth;
     }
 

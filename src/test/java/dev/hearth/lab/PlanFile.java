@@ -57,7 +57,7 @@ final class PlanFile {
         // The stand-in for k3s allows cgroup v1 by itself.
         // One extra node is included, which a test may add later.
         String accepted = IntStream.rangeClosed(1, servers + 1)
-                .mapToObj(i -> "  - node%1$d/os.virt\n  - node%1$d/time.sync\n  - node%1$d/os.cgroupv1\n".formatted(i))
+                .mapToObj(i -> "  - node%1$d/os.virt\n  - node%1$d/time.sync\n".formatted(i))
                 .collect(Collectors.joining());
         Files.writeString(path, """
                 schema: 1

@@ -136,10 +136,7 @@ class WindowLabTest {
      * preflight check may fail.
      */
     private void acceptContainerWarnings() {
-        List<String> checks = Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"))
-                ? List.of("os-virt", "time-sync")
-                : List.of("os-virt", "os-cgroupv1", "time-sync");
-        for (String check : checks) {
+        for (String check : List.of("os-virt", "time-sync")) {
             String checkBoxId = Fx.get(() -> window.scene().getRoot().lookupAll(".check-box").stream()
                     .map(Node::getId)
                     .filter(id -> id != null && id.contains(check))

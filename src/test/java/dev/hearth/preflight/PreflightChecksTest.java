@@ -348,7 +348,7 @@ class PreflightChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "v1.35.0+k3s1,os.swap=0,SHOULD_FIX",
+        "v1.35.0+k3s1,os.swap=0,INFO",
         "v1.34.3+k3s1,os.swap=0,OK",
         "v1.36.5+k3s1,os.cgroup-v1=allowed,OK",
         "v1.36.5+k3s1,old.config=home,INFO"

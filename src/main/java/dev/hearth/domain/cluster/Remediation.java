@@ -11,8 +11,6 @@ public enum Remediation {
     TIME_SYNC("time.sync"),
     /** Enables the memory cgroup on a Raspberry Pi. */
     CGROUP("os.cgroup"),
-    /** Allows the kubelet to run on a host that uses cgroup v1. */
-    CGROUP_V1("os.cgroupv1"),
     /** Opens the ports between nodes that ufw or firewalld blocks. */
     FIREWALL("net.fw");
 

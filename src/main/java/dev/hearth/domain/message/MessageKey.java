@@ -92,7 +92,6 @@ public enum MessageKey {
     UNCORDONING("node"),
 
     // Remediation
-    CGROUP_VERSION_ACCEPTED,
     FIREWALL_RULES_MISSING("tools", "count"),
     MEMORY_CGROUP_ENABLED,
     MEMORY_CGROUP_DISABLED,

@@ -28,7 +28,6 @@ public interface Remediator {
             case TIME_SYNC -> new TimeSyncRemediator();
             case CGROUP -> new MemoryCgroupRemediator();
             case FIREWALL -> new FirewallRemediator(flannelAddresses);
-            case CGROUP_V1 -> new CgroupV1Remediator();
         };
     }
 }

@@ -13,6 +13,7 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.CgroupV1OptOut;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeCommands;
@@ -34,7 +35,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Raises the kernel's inotify limits if they are too low for a node full of pods. Debian's 128 instances run out,
+ * Prepares a node for k3s: raises inotify limits, allows cgroup v1 if the node uses it, and clears stale mirrors.
+ *
+ * <p>It raises the kernel's inotify limits if they are too low for a node full of pods. Debian's 128 instances run out,
  * causing "too many open files" in the kubelet and in pods. Only limits that are too low are written.
  */
 final class PrepareNodeStep implements Step, ScriptExportable {
@@ -85,6 +88,10 @@ final class PrepareNodeStep implements Step, ScriptExportable {
             reasons.add(MessageKey.STALE_MIRRORS.of(K3sPaths.REGISTRIES));
             changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
         }
+        if (lacksCgroupV1OptOut(facts)) {
+            reasons.add(LocalizableMessage.verbatim("cgroup v1"));
+            changes.add(new PlannedChange(PlannedChange.Verb.WRITE, CgroupV1OptOut.PATH, node.name()));
+        }
         return changes.isEmpty()
                 ? ProbeResult.satisfied(LocalizableMessage.words(MINIMUM_LIMITS.keySet().stream()
                         .map(key -> key + "="
@@ -101,6 +108,11 @@ final class PrepareNodeStep implements Step, ScriptExportable {
     private boolean hasSufficientLimits(StepContext context) throws ProblemException, InterruptedException {
         Map<String, Long> tooLow = limitsToRaise(context.require(OutputKeys.facts(node.name())));
         return tooLow.isEmpty() || (context.wasApplied() && writtenLimits().containsAll(tooLow.keySet()));
+    }
+
+    private boolean lacksCgroupV1OptOut(NodeFacts facts) throws ProblemException, InterruptedException {
+        return CgroupV1OptOut.isNeeded(facts)
+                && ports.shell(node).readFile(CgroupV1OptOut.PATH).isEmpty();
     }
 
     /** Returns the limits that Hearth's sysctl file sets. */
@@ -131,6 +143,7 @@ final class PrepareNodeStep implements Step, ScriptExportable {
                 new ArrayList<>(List.of("raise_limits", node.name(), K3sPaths.SYSCTL, FILE_HEADER.strip()));
         MINIMUM_LIMITS.forEach((key, minimum) -> arguments.addAll(List.of(key, minimum)));
         script.call(arguments.toArray());
+        script.call("allow_cgroup_v1", node.name(), CgroupV1OptOut.PATH);
     }
 
     @Override
@@ -149,6 +162,9 @@ final class PrepareNodeStep implements Step, ScriptExportable {
                                     .map(key -> key + " = " + MINIMUM_LIMITS.get(key) + "\n")
                                     .collect(Collectors.joining())));
             shell.runChecked(NodeCommands.loadSysctl(K3sPaths.SYSCTL));
+        }
+        if (lacksCgroupV1OptOut(context.require(OutputKeys.facts(node.name())))) {
+            shell.writeFile(CgroupV1OptOut.PATH, "0600", Secret.of(CgroupV1OptOut.CONTENT));
         }
         if (hasStaleMirrors()) {
             // Empty the file instead of deleting it: its modification time tells ReloadK3sStep that k3s has not read

@@ -18,7 +18,6 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepLock;
 import dev.hearth.engine.plan.StepOutputs;
-import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.remediation.RemediationStatus;
 import dev.hearth.node.remediation.Remediator;
@@ -72,7 +71,6 @@ final class RemediateNodeStep implements Step {
 
     private RetryPolicy retryPolicy() {
         return switch (remediation) {
-            case CGROUP_V1 -> RetryPolicy.immediate(K3sPaths.CGROUP_V1_OPT_OUT);
             case OLD_VIP -> RetryPolicy.immediate("ip addr");
             case TIME_SYNC ->
                 RetryPolicy.pollUntil(
@@ -98,8 +96,6 @@ final class RemediateNodeStep implements Step {
             case OLD_VIP ->
                 List.of(new PlannedChange(
                         PlannedChange.Verb.REMOVE, spec.addresses().vip() + "/32", node.name()));
-            case CGROUP_V1 ->
-                List.of(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.CGROUP_V1_OPT_OUT, node.name()));
             case TIME_SYNC -> List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "timedatectl set-ntp", node.name()));
             case FIREWALL -> List.of(new PlannedChange(PlannedChange.Verb.OPEN, "ufw, firewalld", node.name()));
             case CGROUP ->

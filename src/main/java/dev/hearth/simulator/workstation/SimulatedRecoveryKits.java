@@ -9,6 +9,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedWorld;
+import dev.hearth.support.UserPaths;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +56,7 @@ public final class SimulatedRecoveryKits implements RecoveryKitStore {
                     .asException();
         }
         kits.put(
-                file,
+                expandHome(file),
                 new StoredKit(
                         passphrase,
                         new Contents(files, world.<Instant, ProblemException>withLock(now -> now)),
@@ -74,6 +75,12 @@ public final class SimulatedRecoveryKits implements RecoveryKitStore {
     }
 
     private Optional<StoredKit> find(Path file) {
-        return world.hasFault(SimulatedFault.SEALING_KEY_LOST) ? Optional.empty() : Optional.ofNullable(kits.get(file));
+        return world.hasFault(SimulatedFault.SEALING_KEY_LOST)
+                ? Optional.empty()
+                : Optional.ofNullable(kits.get(expandHome(file)));
+    }
+
+    private static Path expandHome(Path file) {
+        return UserPaths.parse(file.toString());
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.node.CgroupV1OptOut;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.RegistriesFile;
 import dev.hearth.simulator.fixture.ClusterSpecs;
@@ -50,6 +51,15 @@ class PrepareNodeStepTest {
         assertEquals(
                 List.of("node1 write-file " + K3sPaths.SYSCTL, "node1 load-sysctl " + K3sPaths.SYSCTL),
                 modifyingCommands());
+        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
+    }
+
+    @Test
+    void allowsCgroupV1OnNodeThatUsesIt() throws Exception {
+        fixture.withFacts(1, HIGH + "os.cgroup=v1\n");
+        assertEquals(List.of(CgroupV1OptOut.PATH), changes(false));
+        step(false).apply(fixture);
+        assertEquals(CgroupV1OptOut.CONTENT, fixture.readFile("node1", CgroupV1OptOut.PATH));
         assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
     }
 
