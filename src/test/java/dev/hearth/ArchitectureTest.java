@@ -443,9 +443,9 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NO_LEGACY_OR_INTERNAL_APIS = noClasses()
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(
-                    "javafx.fxml..", "java.awt..", "javax.swing..", "sun..", "com.sun..", "java.util.logging..")
+            .dependOnClassesThat(resideInAnyPackage(
+                            "javafx.fxml..", "java.awt..", "javax.swing..", "sun..", "com.sun..", "java.util.logging..")
+                    .and(resideOutsideOfPackages("com.sun.jna..")))
             .because("Hearth uses one UI toolkit, one logging API and no JDK internals");
 
     @ArchTest
