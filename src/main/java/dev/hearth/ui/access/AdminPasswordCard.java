@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextField;
 import dev.hearth.ui.control.IconText;
@@ -21,11 +20,11 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /** Lets the user reveal Argo CD's initial admin password, which is stored on this workstation, and then delete it. */
-final class AdminPasswordCard extends CachingVBox {
+final class AdminPasswordCard extends VBox {
     private final AdminPasswordViewModel model;
     private final String cluster;
     private final Texts texts;
-    private final VBox content = new CachingVBox(8);
+    private final VBox content = new VBox(8);
     private final Subscription subscription;
 
     /**

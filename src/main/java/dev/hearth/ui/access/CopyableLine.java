@@ -2,7 +2,6 @@
 package dev.hearth.ui.access;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
@@ -14,9 +13,10 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** A line of text, such as a command or a URL, with a copy button. */
-public final class CopyableLine extends CachingVBox {
+public final class CopyableLine extends VBox {
     private final HBox row = new HBox(4);
     private final Label line;
 

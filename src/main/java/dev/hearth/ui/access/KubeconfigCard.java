@@ -6,7 +6,6 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.access.AccessViewModel.MergeState;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
@@ -23,10 +22,10 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /** Shows the cluster's API endpoint and kubeconfig file, and merges that file into the user's kubeconfig on request. */
-final class KubeconfigCard extends CachingVBox {
+final class KubeconfigCard extends VBox {
     private final AccessViewModel model;
     private final Texts texts;
-    private final VBox mergeBox = new CachingVBox(8);
+    private final VBox mergeBox = new VBox(8);
     private final CopyableLine server;
     private final Subscription subscription;
 
@@ -49,7 +48,7 @@ final class KubeconfigCard extends CachingVBox {
                 "h-small");
         context.setId("done-context");
         server = new CopyableLine("done-server", "https://" + spec.addresses().vip() + ":6443", texts);
-        VBox file = new CachingVBox();
+        VBox file = new VBox();
         mergeBox.setId("done-merge");
         Card card = new Card(Icon.KEY, texts.get("done.kubeconfig"), server, context, file, mergeBox);
         card.setSpacing(9);
@@ -92,7 +91,7 @@ final class KubeconfigCard extends CachingVBox {
                 confirm.getStyleClass().add("accent");
                 Label question = Labels.wrapping(model.mergeQuestion(), "h-small");
                 question.setId("done-merge-question");
-                yield new CachingVBox(
+                yield new VBox(
                         8,
                         question,
                         new HBox(8, confirm, button("done-merge-no", "done.merge.no", Icon.BACK, model::cancelMerge)));
@@ -100,7 +99,7 @@ final class KubeconfigCard extends CachingVBox {
             case RUNNING -> Labels.wrapping(texts.get("done.merge.running"), "h-muted", "h-small");
             case DONE -> mergeResultLabel(Icon.OK.create("h-done"));
             case FAILED ->
-                new CachingVBox(
+                new VBox(
                         8,
                         ProblemViews.withCopyButton(
                                 mergeResultLabel(Icon.ERROR.create("h-failed")),

@@ -6,7 +6,6 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.Icon;
@@ -14,9 +13,10 @@ import dev.hearth.ui.wizard.AsyncStatusRows;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.layout.VBox;
 
 /** Lists the web UIs and what a browser needs for them: DNS records and trust in the private CA. */
-final class WebUiCard extends CachingVBox {
+final class WebUiCard extends VBox {
     WebUiCard(
             ClusterSpec spec,
             PlatformSpec platform,

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
@@ -37,7 +36,7 @@ public final class ClusterImportDialog {
     private final ImportMethodView view;
     private final Texts texts;
     private final ScrollPane content = new UncachedScrollPane();
-    private final VBox problems = new CachingVBox(8);
+    private final VBox problems = new VBox(8);
     private final Label busyLabel = Labels.singleLine("", "h-muted");
     private final ObservableValue<Boolean> busyShown;
     private final Button cancelButton;

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.SegmentedControl;
 import dev.hearth.ui.fx.Icon;
@@ -33,7 +32,7 @@ import org.controlsfx.control.MasterDetailPane;
  * The component graph above one wide pane for the selection. "All steps" replaces the cards with the step graph, which
  * is also shown for an operation without components. The page decides which columns the pane has in each view.
  */
-public final class ComponentBoard extends CachingVBox {
+public final class ComponentBoard extends VBox {
     private static final double STEP_GRAPH_SHARE = 0.64;
 
     private final ComponentGraphViewModel model;
@@ -115,7 +114,7 @@ public final class ComponentBoard extends CachingVBox {
         columns.setPrefSize(0, 0);
         contents.forEach(content -> content.setMinSize(0, 0));
         VBox.setVgrow(columns, Priority.ALWAYS);
-        pane = new CachingVBox(6, paneHeader, columns);
+        pane = new VBox(6, paneHeader, columns);
         pane.setId("component-pane");
         pane.getStyleClass().addAll("h-card", "run-card");
         VBox.setVgrow(pane, Priority.ALWAYS);

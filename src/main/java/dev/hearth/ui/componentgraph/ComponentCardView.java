@@ -4,7 +4,6 @@ package dev.hearth.ui.componentgraph;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.ui.componentgraph.ComponentCard.Drift;
 import dev.hearth.ui.componentgraph.ComponentCard.NodeRow;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.graph.StatusStyle;
 import java.util.Comparator;
@@ -21,7 +20,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** Draws one card: name, state, version and key figure, and the nodes for k3s. Text wraps instead of being cut off. */
-final class ComponentCardView extends CachingVBox {
+final class ComponentCardView extends VBox {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     /** The number of lines for nodes that fit beside two rows of cards. */
     private static final int MAX_NODE_LINES = 6;
@@ -33,7 +32,7 @@ final class ComponentCardView extends CachingVBox {
     private final Label figure = Labels.wrapping("", "component-figure");
     private final Label driftBadge;
     private final Region progressBar = new Region();
-    private final VBox nodes = new CachingVBox(2);
+    private final VBox nodes = new VBox(2);
     private List<NodeRow> shownNodes = List.of();
     private double progress;
     private boolean selected;

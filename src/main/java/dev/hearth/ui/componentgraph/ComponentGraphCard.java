@@ -3,7 +3,6 @@ package dev.hearth.ui.componentgraph;
 
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,9 +10,10 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** The panel that holds the component graph, under a title row. */
-public final class ComponentGraphCard extends CachingVBox {
+public final class ComponentGraphCard extends VBox {
     private final ComponentGraphView graph;
     private final HBox titleRow;
 

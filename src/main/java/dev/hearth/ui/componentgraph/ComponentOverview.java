@@ -9,7 +9,6 @@ import dev.hearth.domain.problem.Severity;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.componentgraph.ComponentCard.Drift;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.control.UncachedScrollPane;
@@ -26,7 +25,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Describes the selected component: its problems, its purpose, what it needs and what breaks without it. */
-public final class ComponentOverview extends CachingVBox {
+public final class ComponentOverview extends VBox {
     /** Longer lists are shortened, so that they do not push the rest of the page out of view. */
     private static final int MAX_STEP_LINES = 6;
 
@@ -102,7 +101,7 @@ public final class ComponentOverview extends CachingVBox {
                     case SHOULD_FIX -> Icon.WARNING.create("h-warn");
                     case INFO -> Icon.INFO.create("h-running");
                 });
-        VBox card = new CachingVBox(
+        VBox card = new VBox(
                 6,
                 ProblemViews.withCopyButton(
                         title, "component-problem-" + index + "-copy", () -> text.toPlainText(texts), texts));
@@ -117,7 +116,7 @@ public final class ComponentOverview extends CachingVBox {
             return;
         }
         int listed = titles.size() <= MAX_STEP_LINES ? titles.size() : MAX_STEP_LINES - 1;
-        VBox section = new CachingVBox(1, Labels.wrapping(heading, "run-fact-name"));
+        VBox section = new VBox(1, Labels.wrapping(heading, "run-fact-name"));
         titles.subList(0, listed).forEach(title -> section.getChildren().add(Labels.wrapping(title, "run-fact")));
         if (listed < titles.size()) {
             String more = texts.get("components.more", Map.of("count", String.valueOf(titles.size() - listed)));
@@ -129,8 +128,7 @@ public final class ComponentOverview extends CachingVBox {
     private void addSection(String heading, String text) {
         if (!text.isEmpty()) {
             getChildren()
-                    .add(new CachingVBox(
-                            1, Labels.wrapping(heading, "run-fact-name"), Labels.wrapping(text, "run-fact")));
+                    .add(new VBox(1, Labels.wrapping(heading, "run-fact-name"), Labels.wrapping(text, "run-fact")));
         }
     }
 }

@@ -11,8 +11,8 @@ import javafx.scene.Scene;
 import javafx.scene.layout.VBox;
 
 /** Holds rarely needed fields behind an Advanced button. It expands by itself when one of them has a problem. */
-public final class AdvancedSection extends CachingVBox {
-    private final VBox content = new CachingVBox(7);
+public final class AdvancedSection extends VBox {
+    private final VBox content = new VBox(7);
     private final ExpandButton toggle;
 
     /**

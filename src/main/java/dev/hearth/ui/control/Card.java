@@ -6,9 +6,10 @@ import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** A card with an icon and a title. */
-public final class Card extends CachingVBox {
+public final class Card extends VBox {
     private final HBox header;
     private final Label title;
 

@@ -55,7 +55,7 @@ public final class ChoiceRow extends HBox {
         });
         FieldMessage note = new FieldMessage("", texts);
         label = Labels.singleLine(name, "h-field-label");
-        column = new CachingVBox(3, control, note);
+        column = new VBox(3, control, note);
         getChildren().addAll(label, column);
         getStyleClass().add("h-field");
         model.textProperty().addListener((observable, oldValue, newValue) -> refresh());
@@ -79,7 +79,7 @@ public final class ChoiceRow extends HBox {
     public ChoiceRow withLabelAbove() {
         control.withFullLabels();
         label.getStyleClass().remove("h-field-label");
-        getChildren().setAll(new CachingVBox(4, label, column));
+        getChildren().setAll(new VBox(4, label, column));
         return this;
     }
 

@@ -11,7 +11,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Read-only multi-line text with a copy button, for example a policy or a key. Tab moves the focus out of it. */
-public final class CopyableTextArea extends CachingVBox {
+public final class CopyableTextArea extends VBox {
     private final TextArea area = new TextArea();
 
     /**

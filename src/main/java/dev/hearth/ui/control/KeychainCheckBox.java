@@ -36,7 +36,7 @@ public final class KeychainCheckBox extends HBox {
         // letters, which wastes time and can make JavaFX fail on right-to-left text.
         checkBox.setMinWidth(MIN_WIDTH);
         note = new FieldMessage("", texts);
-        VBox column = new CachingVBox(3, checkBox, note);
+        VBox column = new VBox(3, checkBox, note);
         HBox.setHgrow(column, Priority.ALWAYS);
         // The empty label aligns the check box with the fields above it.
         getChildren().addAll(Labels.singleLine("", "h-field-label"), column);

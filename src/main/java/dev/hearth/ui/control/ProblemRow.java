@@ -19,7 +19,7 @@ public final class ProblemRow extends HBox {
     public ProblemRow(Problem problem, Texts texts) {
         ProblemText text = ProblemText.of(problem, texts);
         String style = styleClass(problem.severity());
-        column = new CachingVBox(3, Labels.wrapping(text.title(), "h-strong"));
+        column = new VBox(3, Labels.wrapping(text.title(), "h-strong"));
         column.getChildren().addAll(ProblemViews.description(text, texts));
         column.getChildren().add(Labels.wrapping(text.fix(), "h-fix"));
         Button copy = ProblemViews.copyButton(

@@ -8,7 +8,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Shows two regions side by side, or stacked if the window is too narrow. */
-public final class ResponsiveColumns extends CachingVBox {
+public final class ResponsiveColumns extends VBox {
     private static final double GAP = 16;
 
     private final HBox row = new HBox(GAP);

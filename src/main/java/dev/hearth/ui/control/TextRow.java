@@ -88,7 +88,7 @@ public final class TextRow extends HBox {
         });
         label = Labels.wrapping(name, "h-field-label");
         label.setLabelFor(input);
-        column = new CachingVBox(3, input, note);
+        column = new VBox(3, input, note);
         HBox.setHgrow(column, Priority.ALWAYS);
         getChildren().addAll(label, column);
         getStyleClass().add("h-field");

@@ -5,7 +5,6 @@ import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
@@ -72,7 +71,7 @@ public final class ChangeRows {
     }
 
     private Node targetSection(String target, Map<String, List<PlannedChange>> byComponent) {
-        return new CachingVBox(4, header(target), rows(byComponent));
+        return new VBox(4, header(target), rows(byComponent));
     }
 
     /** Returns the icon and name of a target. */
@@ -86,16 +85,15 @@ public final class ChangeRows {
 
     /** Returns the changes of one target, grouped by component. */
     public VBox rows(Map<String, List<PlannedChange>> byComponent) {
-        VBox rows = new CachingVBox(4);
+        VBox rows = new VBox(4);
         byComponent.forEach((component, changes) -> {
-            VBox componentLabel =
-                    new CachingVBox(1, Labels.singleLine(labels.component(component), "h-small", "h-muted"));
+            VBox componentLabel = new VBox(1, Labels.singleLine(labels.component(component), "h-small", "h-muted"));
             Optional.ofNullable(versions.get(component))
                     .ifPresent(version ->
                             componentLabel.getChildren().add(Labels.singleLine(version, "h-small", "h-muted")));
             componentLabel.setMinWidth(componentWidth);
             componentLabel.setPrefWidth(componentWidth);
-            VBox changeColumn = new CachingVBox(3);
+            VBox changeColumn = new VBox(3);
             changes.forEach(change -> changeColumn.getChildren().add(changeRow(change)));
             HBox.setHgrow(changeColumn, Priority.ALWAYS);
             HBox row = new HBox(12, componentLabel, changeColumn);
@@ -108,8 +106,7 @@ public final class ChangeRows {
     /** Returns one section for each target of the changes, which all belong to one component. */
     public List<Node> byTarget(List<PlannedChange> changes) {
         Map<String, VBox> sections = new LinkedHashMap<>();
-        changes.forEach(change -> sections.computeIfAbsent(
-                        change.target(), target -> new CachingVBox(3, header(target)))
+        changes.forEach(change -> sections.computeIfAbsent(change.target(), target -> new VBox(3, header(target)))
                 .getChildren()
                 .add(changeRow(change)));
         return List.copyOf(sections.values());

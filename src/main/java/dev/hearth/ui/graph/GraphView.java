@@ -4,7 +4,6 @@ package dev.hearth.ui.graph;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.StepStatus;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
@@ -404,7 +403,7 @@ public final class GraphView extends StackPane {
     }
 
     private Node createToolbar() {
-        VBox toolbar = new CachingVBox(
+        VBox toolbar = new VBox(
                 createToolButton("graph-zoom-out", Icon.ZOOM_OUT, () -> viewport.zoom(1 / 1.2)),
                 createToolButton("graph-zoom-in", Icon.ZOOM_IN, () -> viewport.zoom(1.2)),
                 createToolButton("graph-fit", Icon.FIT, viewport::fitAll));

@@ -4,7 +4,6 @@ package dev.hearth.ui.hostkey;
 import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.Labels;
@@ -45,7 +44,7 @@ public final class HostKeyDialog {
 
     /** Creates the dialog for new keys. The button that refuses them has the initial focus. */
     private ModalDialog newKeysDialog(HostKeyPrompt prompt) {
-        VBox keys = new CachingVBox(10);
+        VBox keys = new VBox(10);
         prompt.keys().forEach(key -> keys.getChildren().add(row(key)));
         // The list is as high as its rows, limited by the available space.
         UncachedScrollPane keyList = UncachedScrollPane.of(keys);
@@ -71,7 +70,7 @@ public final class HostKeyDialog {
         confirmation.setAccessibleHelp(texts.get("help.host-key-sure"));
         Button trustButton = createTrustButton(prompt, "host-key.changed.trust", Styles.DANGER);
         trustButton.disableProperty().bind(confirmation.selectedProperty().not());
-        VBox keys = new CachingVBox(
+        VBox keys = new VBox(
                 5,
                 header(key),
                 Labels.wrapping(texts.get("host-key.changed.before"), "h-small"),
@@ -132,7 +131,7 @@ public final class HostKeyDialog {
     }
 
     private VBox row(UnconfirmedHostKey unknown) {
-        return new CachingVBox(
+        return new VBox(
                 5,
                 header(unknown),
                 fingerprint(

@@ -2,7 +2,6 @@
 package dev.hearth.ui.members;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
@@ -18,7 +17,7 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /** A card that lists the cluster's nodes and says whether the data is current. */
-public final class MembersCard extends CachingVBox {
+public final class MembersCard extends VBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 

@@ -6,7 +6,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.ProxySetting;
 import dev.hearth.port.UserPreferences;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogField;
 import dev.hearth.ui.control.Dropdown;
@@ -57,7 +56,7 @@ public final class PreferencesDialog {
         IconText restart = new IconText(Icon.INFO, "h-running", texts.get("preferences.restart"));
         restart.visibleProperty().bind(model.restartRequiredProperty());
         restart.managedProperty().bind(restart.visibleProperty());
-        VBox problems = new CachingVBox();
+        VBox problems = new VBox();
         model.problemProperty().subscribe(problem -> {
             problems.getChildren()
                     .setAll(problem.map(value -> new ProblemRow(value, texts)).stream()

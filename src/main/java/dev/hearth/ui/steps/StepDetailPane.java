@@ -3,7 +3,6 @@ package dev.hearth.ui.steps;
 
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.control.UncachedScrollPane;
@@ -28,7 +27,7 @@ import javafx.scene.layout.VBox;
 public final class StepDetailPane extends UncachedScrollPane {
     private final PlanLabels labels;
     private final Supplier<List<Node>> failureActions;
-    private final VBox content = new CachingVBox();
+    private final VBox content = new VBox();
     private final List<Label> factLabels = new ArrayList<>();
     /** The width available for text, in pixels. */
     private final DoubleProperty textWidth = new SimpleDoubleProperty(Double.MAX_VALUE);
@@ -119,7 +118,7 @@ public final class StepDetailPane extends UncachedScrollPane {
                 text.setNodeOrientation(NodeOrientation.LEFT_TO_RIGHT);
             }
             factLabels.add(text);
-            content.getChildren().add(new CachingVBox(1, name, text));
+            content.getChildren().add(new VBox(1, name, text));
         }
     }
 
@@ -131,7 +130,7 @@ public final class StepDetailPane extends UncachedScrollPane {
         Label title = label(cause.title(), "h-strong");
         title.setGraphic(Icon.WARNING.create("h-warn"));
         title.setId("run-hint-title");
-        VBox card = new CachingVBox(
+        VBox card = new VBox(
                 7,
                 label(texts().get("run.hint"), "run-fact-name"),
                 ProblemViews.withCopyButton(title, "run-hint-copy", () -> cause.toPlainText(texts()), texts()),
@@ -148,7 +147,7 @@ public final class StepDetailPane extends UncachedScrollPane {
         Label title = label(problem.title(), "h-strong", "h-failed");
         title.setGraphic(Icon.ERROR.create("h-failed"));
         title.setId("run-problem-title");
-        VBox card = new CachingVBox(
+        VBox card = new VBox(
                 7,
                 ProblemViews.withCopyButton(title, "run-problem-copy", () -> problem.toPlainText(texts()), texts()),
                 label(problem.found(), "run-fact"));
@@ -167,7 +166,7 @@ public final class StepDetailPane extends UncachedScrollPane {
     private void addRawOutput(VBox card, String rawOutput) {
         if (!rawOutput.isBlank()) {
             card.getChildren()
-                    .add(new CachingVBox(
+                    .add(new VBox(
                             1,
                             label(texts().get("run.problem.said"), "run-fact-name"),
                             label(rawOutput, "h-mono", "h-small")));
@@ -177,7 +176,7 @@ public final class StepDetailPane extends UncachedScrollPane {
     private void addSection(VBox card, String key, String text) {
         if (!text.isEmpty()) {
             card.getChildren()
-                    .add(new CachingVBox(
+                    .add(new VBox(
                             1, label(texts().get("run.problem." + key), "run-fact-name"), label(text, "run-fact")));
         }
     }

@@ -5,7 +5,6 @@ import dev.hearth.application.Adapters;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.UserPreferences;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.preferences.PreferencesDialog;
 import dev.hearth.ui.preferences.PreferencesViewModel;
@@ -37,8 +36,6 @@ public final class MainWindow implements WindowActions {
     private WizardSession session;
     /** Whether a Practice homelab is being created in the background. */
     private boolean creatingHomelab;
-
-    private final ChunkedFxWork practiceStartup = new ChunkedFxWork();
 
     /**
      * Opens the real session.
@@ -122,7 +119,7 @@ public final class MainWindow implements WindowActions {
      * @param callback called once the homelab is open
      */
     void startPractice(Runnable callback) {
-        if (creatingHomelab || practiceStartup.isRunning()) {
+        if (creatingHomelab) {
             return;
         }
         creatingHomelab = true;
@@ -145,13 +142,13 @@ public final class MainWindow implements WindowActions {
         WizardSession practice = new WizardSession(homelab, environment, this);
         // Avoid building pages that will not be shown.
         practice.view().showIncrementally();
-        practiceStartup.enqueue(() -> practice.openNew(homelab.wizardDraft()));
-        practiceStartup.enqueue(() -> leaveSession(() -> {
+        practice.openNew(homelab.wizardDraft());
+        leaveSession(() -> {
             setSession(practice);
             practice.view().applyCss();
             practice.view().showIncrementally();
             callback.run();
-        }));
+        });
     }
 
     @Override

@@ -2,7 +2,6 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
@@ -12,12 +11,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
 /**
  * Shows the status of an action started from a card: a busy indicator, then a success message or the problem. It takes
  * no space before that.
  */
-public final class AsyncStatusRows extends CachingVBox {
+public final class AsyncStatusRows extends VBox {
     private final Texts texts;
     private final String busyText;
 

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
@@ -17,9 +16,10 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** The Practice side panel, which suggests what to try next. */
-final class PracticeGuideView extends CachingVBox {
+final class PracticeGuideView extends VBox {
     private final PracticeGuide guide;
     private final Texts texts;
     private final Label text = Labels.wrapping("", "h-small");

@@ -2,7 +2,6 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import javafx.css.PseudoClass;
@@ -32,8 +31,7 @@ final class StepperItem extends Button {
         getStyleClass().setAll("button", "h-step");
         badge.getStyleClass().add("h-disc");
         note.getStyleClass().add("h-step-note");
-        VBox labels =
-                new CachingVBox(1, Labels.singleLine(texts.get("page." + id.id() + ".title"), "h-step-name"), note);
+        VBox labels = new VBox(1, Labels.singleLine(texts.get("page." + id.id() + ".title"), "h-step-name"), note);
         labels.setAlignment(Pos.CENTER_LEFT);
         HBox row = new HBox(12, badge, labels);
         row.setAlignment(Pos.CENTER_LEFT);

@@ -2,13 +2,13 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import java.util.EnumMap;
 import java.util.Map;
 import javafx.css.PseudoClass;
+import javafx.scene.layout.VBox;
 
 /** The step list on the left. Pages that can be opened are clickable. */
-final class StepperView extends CachingVBox {
+final class StepperView extends VBox {
     /** The height in pixels below which the steps move closer together to make space for the guide. */
     private static final double COMPACT_BELOW_HEIGHT = 660;
 

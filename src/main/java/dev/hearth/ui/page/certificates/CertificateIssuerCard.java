@@ -5,7 +5,6 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.AdvancedSection;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.KeychainCheckBox;
@@ -15,9 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /** Form for the certificate issuer, the domain and the settings of the DNS provider. */
-final class CertificateIssuerCard extends CachingVBox {
+final class CertificateIssuerCard extends VBox {
     private final CertificatesViewModel model;
     private final Texts texts;
     private final List<TextRow> rows = new ArrayList<>();

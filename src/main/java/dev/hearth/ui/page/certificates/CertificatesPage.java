@@ -3,7 +3,6 @@ package dev.hearth.ui.page.certificates;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
@@ -38,9 +37,9 @@ public final class CertificatesPage implements WizardPage {
         names = new CertificateIssuerCard(model, texts);
         services = new ExternalServicesCard(model.services(), texts);
         credentialTest = new DnsCredentialTestCard(model, texts, clock);
-        VBox left = new CachingVBox(16, names, services);
+        VBox left = new VBox(16, names, services);
         DnsCredentialHelpCard guide = new DnsCredentialHelpCard(model, texts, desktop);
-        VBox right = new CachingVBox(16, guide, credentialTest);
+        VBox right = new VBox(16, guide, credentialTest);
         left.setPrefWidth(560);
         left.setMinWidth(520);
         right.setPrefWidth(440);

@@ -4,7 +4,6 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.CopyableTextField;
@@ -19,7 +18,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Explains how to create the DNS credential and its minimum permissions, or what using a private CA implies. */
-final class DnsCredentialHelpCard extends CachingVBox {
+final class DnsCredentialHelpCard extends VBox {
     private final CertificatesViewModel model;
     private final Texts texts;
     private final Card card;
@@ -41,7 +40,7 @@ final class DnsCredentialHelpCard extends CachingVBox {
                 () -> desktop.browse(model.providerProperty().get().credentialUrl()));
         link = new HBox(8, providerUrl, open);
         HBox.setHgrow(providerUrl, Priority.ALWAYS);
-        privateCaNotes = new CachingVBox(
+        privateCaNotes = new VBox(
                 8,
                 new IconText(Icon.OK, "h-done", texts.get("certificates.own.good")),
                 new IconText(Icon.WARNING, "h-warn", texts.get("certificates.own.trust")),

@@ -5,7 +5,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
@@ -29,14 +28,14 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Runs the DNS credential test and shows its result and the propagation status of each name server. */
-final class DnsCredentialTestCard extends CachingVBox {
+final class DnsCredentialTestCard extends VBox {
     private final DnsCredentialTestViewModel model;
     private final Texts texts;
     private final InstantSource clock;
     private final Button runButton;
     private final ObservableValue<State> displayedState;
     private final Label age = Labels.singleLine("", "h-muted", "h-small");
-    private final VBox result = new CachingVBox(8);
+    private final VBox result = new VBox(8);
 
     DnsCredentialTestCard(CertificatesViewModel page, Texts texts, InstantSource clock) {
         this.model = page.credentialTest();

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.TextRow;
@@ -25,12 +24,12 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /** Lists services on the LAN that run outside the cluster, such as a NAS, one per row. */
-final class ExternalServicesCard extends CachingVBox {
+final class ExternalServicesCard extends VBox {
     private static final double ADDRESS_WIDTH = 132;
     private static final double PORT_WIDTH = 76;
     private final ExternalServicesViewModel model;
     private final Texts texts;
-    private final VBox table = new CachingVBox(6);
+    private final VBox table = new VBox(6);
     private final List<TextRow> inputs = new ArrayList<>();
     private final Button add;
     /** Subscriptions of the displayed rows. They must be cancelled because the field models outlive the rows. */

@@ -11,7 +11,6 @@ import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.componentgraph.ComponentState;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.HealthIcon;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
@@ -43,7 +42,7 @@ import javafx.scene.layout.VBox;
  * Summarizes the cluster's health, shows the age of that information, and lists the missing input, such as passwords,
  * that prevents a complete check.
  */
-final class ClusterHeader extends CachingVBox {
+final class ClusterHeader extends VBox {
     private final ClusterViewModel model;
     private final BiConsumer<PageId, FieldPath> navigate;
     private final Texts texts;
@@ -52,8 +51,8 @@ final class ClusterHeader extends CachingVBox {
     private final Label health = Labels.wrapping("", "h-small");
     private final Label drift = Labels.singleLine("", "h-muted", "h-small");
     private final Button repairButton;
-    private final VBox secretPrompts = new CachingVBox(6);
-    private final VBox planErrors = new CachingVBox();
+    private final VBox secretPrompts = new VBox(6);
+    private final VBox planErrors = new VBox();
     private List<Problem> shownFailures = List.of();
     private final Button refreshButton;
     private final ObservableValue<Boolean> refreshing;

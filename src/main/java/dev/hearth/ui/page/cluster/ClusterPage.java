@@ -5,7 +5,6 @@ import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.UncachedScrollPane;
@@ -44,7 +43,7 @@ public final class ClusterPage implements WizardPage {
     private final ClusterHeader header;
     private final BorderPane root = new BorderPane();
     private final DialogOverlay view = new DialogOverlay(root);
-    private final VBox sidebar = new CachingVBox();
+    private final VBox sidebar = new VBox();
     private final OverviewSection overview;
     private final SectionCards cards;
     private final ObjectProperty<DashboardSection> section = new SimpleObjectProperty<>(DashboardSection.OVERVIEW);
@@ -154,7 +153,7 @@ public final class ClusterPage implements WizardPage {
     }
 
     private static Node column(List<Node> cards) {
-        VBox column = new CachingVBox(12, cards.toArray(Node[]::new));
+        VBox column = new VBox(12, cards.toArray(Node[]::new));
         column.setPadding(new Insets(12));
         ScrollPane scroll = UncachedScrollPane.of(column);
         scroll.setId("dashboard-section");

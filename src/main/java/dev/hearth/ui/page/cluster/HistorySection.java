@@ -3,7 +3,6 @@ package dev.hearth.ui.page.cluster;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.Labels;
@@ -24,7 +23,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the runs that were started on this computer, and shows the log of the selected one. */
-final class HistorySection extends CachingVBox {
+final class HistorySection extends VBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
@@ -47,7 +46,7 @@ final class HistorySection extends CachingVBox {
         runs.setPlaceholder(placeholder);
         CopyableTextArea log = new CopyableTextArea("history-log", texts.get("dashboard.history.log"), texts);
         log.enableWrapping();
-        VBox errors = new CachingVBox();
+        VBox errors = new VBox();
         Card card = new Card(Icon.STALE, texts.get("dashboard.history"), runs, errors, log);
         card.setSpacing(6);
         VBox.setVgrow(log, Priority.ALWAYS);

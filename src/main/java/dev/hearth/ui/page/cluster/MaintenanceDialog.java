@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogField;
 import dev.hearth.ui.control.Dropdown;
@@ -97,7 +96,7 @@ final class MaintenanceDialog {
         confirm.disableProperty().bind(model.readyProperty().map(ready -> !ready));
         HBox buttons = new HBox(8, Labels.spacer(), cancel, confirm);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        VBox blockers = new CachingVBox(8);
+        VBox blockers = new VBox(8);
         blockers.setId("aftercare-objections");
         model.blockersProperty()
                 .subscribe(problems -> blockers.getChildren()
@@ -218,7 +217,7 @@ final class MaintenanceDialog {
 
     /** Lists the current k3s version of each outdated node and the components that a subsequent repair upgrades. */
     private Node upgradeList() {
-        VBox rows = new CachingVBox(6);
+        VBox rows = new VBox(6);
         rows.setId("aftercare-versions");
         model.upgradeProperty().getValue().ifPresent(upgrade -> {
             upgrade.members()
@@ -284,7 +283,7 @@ final class MaintenanceDialog {
         Buttons.withHelp(acceptReducedTolerance, texts.get("help.aftercare-fewer"));
         acceptReducedTolerance.setWrapText(true);
         acceptReducedTolerance.selectedProperty().bindBidirectional(model.reducedToleranceAcceptedProperty());
-        VBox box = new CachingVBox(8, summary, acceptReducedTolerance);
+        VBox box = new VBox(8, summary, acceptReducedTolerance);
         model.selectionProperty().subscribe(name -> {
             Optional<MaintenanceViewModel.QuorumChange> quorum = model.quorumChange();
             summary.setText(quorum.map(change -> texts.get(
@@ -315,7 +314,7 @@ final class MaintenanceDialog {
 
     /** Warns that an offline node keeps everything that is on its disk, and has it again if it comes back online. */
     private Node offlineNodeWarning() {
-        VBox box = new CachingVBox();
+        VBox box = new VBox();
         box.setId("aftercare-returns");
         box.managedProperty().bind(box.visibleProperty());
         model.selectionProperty().subscribe(name -> {

@@ -10,7 +10,6 @@ import dev.hearth.ui.componentgraph.ComponentBoard;
 import dev.hearth.ui.componentgraph.ComponentBoard.Column;
 import dev.hearth.ui.componentgraph.ComponentBoard.View;
 import dev.hearth.ui.componentgraph.ComponentOverview;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
 import dev.hearth.ui.graph.LaneLayout;
@@ -25,7 +24,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /** The dashboard's first section: the health of each component, and the selected component below. */
-final class OverviewSection extends CachingVBox {
+final class OverviewSection extends VBox {
     private final ClusterViewModel model;
     private final Texts texts;
     private final StackPane graphContainer = new StackPane();

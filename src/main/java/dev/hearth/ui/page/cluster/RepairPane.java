@@ -4,7 +4,6 @@ package dev.hearth.ui.page.cluster;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.UncachedScrollPane;
@@ -16,14 +15,14 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /** Shows why a repair is needed and what it would change, or why there is nothing to repair. */
-final class RepairPane extends CachingVBox {
+final class RepairPane extends VBox {
     /** Maximum height of the list, in pixels. */
     private static final double MAX_HEIGHT = 300;
 
     private final ClusterViewModel cluster;
     private final Texts texts;
     private final Label summary = Labels.wrapping("", "h-medium");
-    private final VBox rows = new CachingVBox(14);
+    private final VBox rows = new VBox(14);
     private final UncachedScrollPane scroll;
 
     RepairPane(ClusterViewModel cluster) {
@@ -51,7 +50,7 @@ final class RepairPane extends CachingVBox {
                     .add(
                             dryRun.count() == 0
                                     ? new ProblemRow(problem, texts)
-                                    : new CachingVBox(
+                                    : new VBox(
                                             2,
                                             Labels.wrapping(text.title(), "h-strong"),
                                             Labels.wrapping(text.found(), "h-small")));
@@ -79,7 +78,7 @@ final class RepairPane extends CachingVBox {
 
     /** Lists what each step with a change found. */
     private Node reasons(ClusterStepStates status, DryRunResult dryRun) {
-        VBox reasons = new CachingVBox(2, Labels.wrapping(texts.get("aftercare.repair.reasons"), "h-strong"));
+        VBox reasons = new VBox(2, Labels.wrapping(texts.get("aftercare.repair.reasons"), "h-strong"));
         for (int ordinal : dryRun.changesByStep().keySet()) {
             String reason = texts.get(status.step(ordinal).work().reason());
             if (!reason.isBlank()) {

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.Icon;
@@ -23,7 +22,7 @@ import javafx.scene.layout.VBox;
  * Shows each suggested commit with the lines that it changes, and buttons to push or decline it. Hidden while there are
  * no suggestions.
  */
-final class ReplicaSuggestionsCard extends CachingVBox {
+final class ReplicaSuggestionsCard extends VBox {
     private static final int MAX_LINES = 3;
 
     private final ReplicaSuggestionsViewModel model;
@@ -54,7 +53,7 @@ final class ReplicaSuggestionsCard extends CachingVBox {
 
     private Node row(ReplicaIncrease suggestion, boolean busy) {
         String id = "copies-" + suggestion.target().id();
-        VBox text = new CachingVBox(
+        VBox text = new VBox(
                 2, Labels.wrapping(texts.get("copies." + suggestion.target().id())));
         suggestion.lines().stream().limit(MAX_LINES).forEach(line -> {
             Label change = Labels.singleLine(

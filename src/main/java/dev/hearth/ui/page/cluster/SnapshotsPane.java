@@ -8,7 +8,6 @@ import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.ColumnResizePolicy;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
@@ -28,14 +27,14 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Lists the etcd snapshots and lets the user select one to restore. */
-final class SnapshotsPane extends CachingVBox {
+final class SnapshotsPane extends VBox {
     /** Height of the table, in pixels. */
     private static final double TABLE_HEIGHT = 236;
 
     private final Texts texts;
     private final TableView<EtcdSnapshot> table = new TableView<>();
     private final Label placeholder = new Label();
-    private final VBox errors = new CachingVBox(8);
+    private final VBox errors = new VBox(8);
 
     SnapshotsPane(MaintenanceViewModel model) {
         super(10);

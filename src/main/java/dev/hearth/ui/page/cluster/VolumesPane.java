@@ -4,7 +4,6 @@ package dev.hearth.ui.page.cluster;
 import dev.hearth.domain.cluster.LocalVolume;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
@@ -17,12 +16,13 @@ import java.util.Map;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
+import javafx.scene.layout.VBox;
 
 /**
  * Lists the volumes that are lost with the removed node, with the checkbox that the removal requires. Hidden if there
  * are none.
  */
-final class VolumesPane extends CachingVBox {
+final class VolumesPane extends VBox {
     /** Maximum height of the list, in pixels. */
     private static final double LIST_MAX_HEIGHT = 110;
     /** Indent in pixels that aligns the list with the text beside the icon above it. */
@@ -73,7 +73,7 @@ final class VolumesPane extends CachingVBox {
     }
 
     private Node volumeList(List<LocalVolume> volumes) {
-        CachingVBox rows = new CachingVBox(4);
+        VBox rows = new VBox(4);
         rows.setPadding(new Insets(0, 0, 0, INDENT));
         volumes.forEach(volume -> rows.getChildren()
                 .add(Labels.wrapping(

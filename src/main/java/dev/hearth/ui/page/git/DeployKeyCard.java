@@ -3,7 +3,6 @@ package dev.hearth.ui.page.git;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.Labels;
@@ -12,9 +11,10 @@ import dev.hearth.ui.wizard.DesktopIntegration;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /** Shows the public deploy key, to be pasted at the Git host. */
-final class DeployKeyCard extends CachingVBox {
+final class DeployKeyCard extends VBox {
     DeployKeyCard(GitViewModel model, Texts texts, DesktopIntegration desktop) {
         Button show = Buttons.of("deploy-key-show", Icon.KEY, texts.get("git.key.show"), model::showKey);
         Button open = Buttons.of(

@@ -4,7 +4,6 @@ package dev.hearth.ui.page.git;
 import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
@@ -24,7 +23,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /** Tests the connection to the repository and describes its contents. */
-final class GitConnectionTestCard extends CachingVBox {
+final class GitConnectionTestCard extends VBox {
     private final GitViewModel page;
     private final GitConnectionTestViewModel model;
     private final Texts texts;
@@ -33,7 +32,7 @@ final class GitConnectionTestCard extends CachingVBox {
     private final Button runButton;
     private final ObservableValue<State> displayedState;
     private final Label age = Labels.singleLine("", "h-muted", "h-small");
-    private final VBox result = new CachingVBox(8);
+    private final VBox result = new VBox(8);
 
     /**
      * Creates the card.

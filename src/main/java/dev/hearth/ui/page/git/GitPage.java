@@ -3,7 +3,6 @@ package dev.hearth.ui.page.git;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
@@ -52,8 +51,8 @@ public final class GitPage implements WizardPage {
         writesCard.setId("git-writes");
         writesCard.visibleProperty().bind(model.kind().map(kind -> kind != RepositoryKind.NONE));
         writesCard.managedProperty().bind(writesCard.visibleProperty());
-        VBox left = new CachingVBox(16, repository, connectionTest);
-        VBox right = new CachingVBox(16, new DeployKeyCard(model, texts, desktop), writesCard);
+        VBox left = new VBox(16, repository, connectionTest);
+        VBox right = new VBox(16, new DeployKeyCard(model, texts, desktop), writesCard);
         left.setPrefWidth(560);
         left.setMinWidth(480);
         right.setPrefWidth(440);

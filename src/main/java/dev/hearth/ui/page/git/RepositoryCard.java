@@ -4,7 +4,6 @@ package dev.hearth.ui.page.git;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.AdvancedSection;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.KeychainCheckBox;
@@ -26,7 +25,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Form for the repository's location and credentials. */
-final class RepositoryCard extends CachingVBox {
+final class RepositoryCard extends VBox {
     private final GitViewModel model;
     private final Texts texts;
     private final List<TextRow> rows = new ArrayList<>();
@@ -91,8 +90,7 @@ final class RepositoryCard extends CachingVBox {
 
         highAvailability = new ChoiceRow(
                 model.field(GitViewModel.HIGH_AVAILABILITY), GitViewModel.HIGH_AVAILABILITY, texts, "no", "yes");
-        VBox argoCd =
-                new CachingVBox(4, highAvailability, Labels.wrapping(texts.get("git.argo.what"), "h-muted", "h-small"));
+        VBox argoCd = new VBox(4, highAvailability, Labels.wrapping(texts.get("git.argo.what"), "h-muted", "h-small"));
         argoCd.visibleProperty().bind(model.offersHighAvailability());
         argoCd.managedProperty().bind(argoCd.visibleProperty());
         advanced.addOptional(argoCd, highAvailability.model());

@@ -10,7 +10,6 @@ import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.i18n.Texts;
 import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
@@ -27,11 +26,11 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Lists IP address conflicts with both owners, and the DHCP range to configure on the router. */
-final class AddressConflictsCard extends CachingVBox {
+final class AddressConflictsCard extends VBox {
     private final NetworkViewModel model;
     private final Texts texts;
     private final AddressOwnerLabels labels;
-    private final VBox rows = new CachingVBox(8);
+    private final VBox rows = new VBox(8);
     /** The checkboxes of the devices that responded to a scan. Their labels say how long ago each device responded. */
     private final Map<CheckBox, DiscoveredDevice> deviceCheckBoxes = new HashMap<>();
 
@@ -118,7 +117,7 @@ final class AddressConflictsCard extends CachingVBox {
      */
     private Node inUseRow(NetworkScanViewModel.AddressesInUse usage) {
         String message = texts.get("network.busy", Map.of("owner", labels.ownerLabel(usage.owner())));
-        VBox box = new CachingVBox(
+        VBox box = new VBox(
                 4,
                 ProblemViews.withCopyButton(
                         row(

@@ -11,7 +11,6 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.Dropdown;
@@ -37,7 +36,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Shows the router settings to copy, and whether the nodes' DHCP leases agree with them. */
-final class RouterSettingsCard extends CachingVBox {
+final class RouterSettingsCard extends VBox {
     /** The number of characters that fit on a line before it wraps. */
     private static final int LINE_WIDTH = 66;
 
@@ -47,7 +46,7 @@ final class RouterSettingsCard extends CachingVBox {
     private final ComboBox<RouterType> router;
     private final CopyableTextArea area;
     private final Label placeholder = Labels.wrapping("", "h-muted");
-    private final VBox leases = new CachingVBox(6);
+    private final VBox leases = new VBox(6);
     private final Label checkStatus = Labels.wrapping("", "h-small", "h-muted");
     private final InstantSource clock;
 

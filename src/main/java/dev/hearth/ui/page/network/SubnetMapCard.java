@@ -8,7 +8,6 @@ import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.i18n.Texts;
 import dev.hearth.support.OperatingSystem;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.SegmentedControl;
@@ -34,7 +33,7 @@ import javafx.scene.layout.VBox;
  * The subnet map with its address bar, its legend and a description of the address under the pointer or keyboard
  * cursor.
  */
-final class SubnetMapCard extends CachingVBox {
+final class SubnetMapCard extends VBox {
     /** The height in pixels below which the numbers no longer fit their cells. */
     private static final double MIN_MAP_HEIGHT = 264;
 

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
@@ -92,7 +91,7 @@ public final class NodesPage implements WizardPage {
         HBox.setHgrow(skipHint, Priority.ALWAYS);
         HBox later = new HBox(8, skipHint, skip);
         later.setAlignment(Pos.CENTER_LEFT);
-        VBox left = new CachingVBox(16, nodes, preflight, later);
+        VBox left = new VBox(16, nodes, preflight, later);
         // Until the preflight checks have a report, their card is only as tall as its single line.
         model.preflight().stateProperty().subscribe(state -> {
             boolean hasReport = state.report().isPresent();
@@ -103,7 +102,7 @@ public final class NodesPage implements WizardPage {
         // The left column takes the remaining width regardless of its content, and the larger share in a narrow window.
         left.setPrefWidth(440);
         left.setMinWidth(360);
-        VBox right = new CachingVBox(16, editor, sshDefaults);
+        VBox right = new VBox(16, editor, sshDefaults);
         right.setPrefWidth(376);
         right.setMinWidth(360);
         DialogOverlay page = new DialogOverlay(PageScrollPanes.wrap(new HBox(16, left, right)));

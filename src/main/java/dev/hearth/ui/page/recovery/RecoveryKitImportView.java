@@ -6,7 +6,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.clusterimport.ImportMethodView;
 import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogField;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
@@ -51,7 +50,7 @@ public final class RecoveryKitImportView implements ImportMethodView {
         file.setAccessibleHelp(texts.get("help.kit-opening-file"));
         PasswordField passphrase = new PasswordField();
         passphrase.setAccessibleHelp(texts.get("help.kit-opening-passphrase"));
-        form = new CachingVBox(
+        form = new VBox(
                 10,
                 Labels.wrapping(texts.get("kit-opening.what")),
                 row,
@@ -95,7 +94,7 @@ public final class RecoveryKitImportView implements ImportMethodView {
 
     private Region contentsView(KitContents contents) {
         String nodes = contents.draft().nodes().stream().map(Node::name).collect(Collectors.joining(", "));
-        VBox lines = new CachingVBox(
+        VBox lines = new VBox(
                 10,
                 new IconText(
                         Icon.CLUSTER,

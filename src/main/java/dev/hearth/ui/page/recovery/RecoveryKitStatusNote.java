@@ -5,7 +5,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
@@ -13,12 +12,13 @@ import dev.hearth.ui.page.recovery.ExistingKitCheck.Phase;
 import dev.hearth.ui.page.recovery.ExistingKitCheck.State;
 import java.util.Map;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.VBox;
 
 /**
  * Describes the recovery kit (the encrypted backup of the cluster's secrets and plan) that already exists at the
  * entered path. Hidden if there is none, or if an input field already reports the whole problem.
  */
-final class RecoveryKitStatusNote extends CachingVBox {
+final class RecoveryKitStatusNote extends VBox {
     private final RecoveryViewModel model;
     private final Texts texts;
     private final ObservableValue<State> displayedState;

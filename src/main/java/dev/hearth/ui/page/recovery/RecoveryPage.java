@@ -4,7 +4,6 @@ package dev.hearth.ui.page.recovery;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.AdvancedSection;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.KeychainCheckBox;
@@ -86,8 +85,8 @@ public final class RecoveryPage implements WizardPage {
                 new IconText(Icon.OK, "h-done", texts.get("recovery.inside.tokens")),
                 new IconText(Icon.OK, "h-done", texts.get("recovery.inside.plan")),
                 new IconText(Icon.LOCK, "h-muted", texts.get("recovery.inside.locked")));
-        VBox left = new CachingVBox(kit);
-        VBox right = new CachingVBox(16, rationale, contents);
+        VBox left = new VBox(kit);
+        VBox right = new VBox(16, rationale, contents);
         left.setPrefWidth(560);
         left.setMinWidth(480);
         right.setPrefWidth(440);

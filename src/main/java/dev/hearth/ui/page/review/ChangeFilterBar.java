@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Dropdown;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.dryrun.ChangeFilter;
@@ -24,9 +23,10 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** Filters the changes by text, target and component, and shows how many of them are visible. */
-final class ChangeFilterBar extends CachingVBox {
+final class ChangeFilterBar extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
     private final ChangeLabels labels;

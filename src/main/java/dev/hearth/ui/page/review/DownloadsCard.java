@@ -4,7 +4,6 @@ package dev.hearth.ui.page.review;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ArtifactRepository.ChecksumSource;
 import dev.hearth.port.DownloadEstimate;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextField;
 import dev.hearth.ui.control.ExpandButton;
@@ -32,12 +31,12 @@ import javafx.scene.layout.VBox;
  * Lists the files that this workstation downloads, with their sizes and how they are verified, and the images that the
  * nodes pull.
  */
-final class DownloadsCard extends CachingVBox {
+final class DownloadsCard extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
     private final DownloadEstimateText labels;
-    private final VBox summary = new CachingVBox(6);
-    private final VBox files = new CachingVBox(14);
+    private final VBox summary = new VBox(6);
+    private final VBox files = new VBox(14);
     private final ExpandButton detailsToggle;
 
     DownloadsCard(ReviewViewModel model, Texts texts) {
@@ -113,7 +112,7 @@ final class DownloadsCard extends CachingVBox {
                     .toList();
             if (!matching.isEmpty()) {
                 boolean verified = provenance != ChecksumSource.FIRST_SEEN;
-                VBox group = new CachingVBox(
+                VBox group = new VBox(
                         10,
                         new IconText(
                                 verified ? Icon.OK : Icon.NOT_CHECKED,
@@ -127,7 +126,7 @@ final class DownloadsCard extends CachingVBox {
         }
         downloads
                 .images()
-                .forEach((registry, images) -> groups.add(new CachingVBox(
+                .forEach((registry, images) -> groups.add(new VBox(
                         2,
                         Labels.singleLine(
                                 texts.get("review.images.of", Map.of("registry", registry)), "h-medium", "h-small"),
@@ -154,7 +153,7 @@ final class DownloadsCard extends CachingVBox {
         // Elide the middle, because the host and the file name are at the ends.
         url.setTextOverrun(OverrunStyle.CENTER_ELLIPSIS);
         LazyTooltip.install(url, file.download().url());
-        VBox rows = new CachingVBox(2, new HBox(8, name, Labels.spacer(), length), url);
+        VBox rows = new VBox(2, new HBox(8, name, Labels.spacer(), length), url);
         file.info()
                 .sha256()
                 .ifPresent(checksum -> rows.getChildren()

@@ -5,7 +5,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
@@ -28,7 +27,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** Shows the progress and result of the dry run, and everything that the user must resolve before the build. */
-final class DryRunStatusCard extends CachingVBox {
+final class DryRunStatusCard extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
     private final InstantSource clock;
@@ -36,7 +35,7 @@ final class DryRunStatusCard extends CachingVBox {
     private final HBox headline = new HBox(10);
     private final Label age = Labels.singleLine("", "h-muted", "h-small");
     private final RebootConsentBox restarts;
-    private final VBox problemList = new CachingVBox(8);
+    private final VBox problemList = new VBox(8);
     private final Map<Problem, ProblemRow> problemRows = new HashMap<>();
 
     /** The state that the headline describes. */

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.DownloadEstimate;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ExpandButton;
 import dev.hearth.ui.control.IconText;
@@ -20,7 +19,7 @@ import javafx.scene.layout.VBox;
  * Shows the estimated duration of the run and its basis, and lets the user choose a step order that is faster or easier
  * to follow.
  */
-final class DurationEstimateCard extends CachingVBox {
+final class DurationEstimateCard extends VBox {
     private static final List<String> ORDERS = List.of("keep", "overlap");
 
     private final ReviewViewModel model;
@@ -28,7 +27,7 @@ final class DurationEstimateCard extends CachingVBox {
     private final DurationEstimateText estimateText;
     private final Label time = Labels.wrapping("", "h-strong");
     private final Label externalWait = Labels.wrapping("", "h-small");
-    private final VBox basis = new CachingVBox(4);
+    private final VBox basis = new VBox(4);
     private final SegmentedControl order;
     private final Label orderHint = Labels.wrapping("", "h-small", "h-muted");
 
@@ -55,7 +54,7 @@ final class DurationEstimateCard extends CachingVBox {
                 .add(new Card(
                                 Icon.PENDING,
                                 texts.get("review.time.title"),
-                                new CachingVBox(4, time, externalWait, basis),
+                                new VBox(4, time, externalWait, basis),
                                 order,
                                 orderHint)
                         .withHeaderControls(detailsToggle));

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
@@ -13,9 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.VBox;
 
 /** Exports the plan as a plan file or as a script. */
-final class ExportCard extends CachingVBox {
+final class ExportCard extends VBox {
     ExportCard(ExportViewModel model, Texts texts, DesktopIntegration desktop) {
         Button plan = Buttons.of(
                 "review-save-plan",

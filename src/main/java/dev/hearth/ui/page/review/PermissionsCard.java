@@ -3,7 +3,6 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.Icon;
@@ -13,10 +12,10 @@ import java.util.stream.Stream;
 import javafx.scene.layout.VBox;
 
 /** Shows which permissions Hearth uses where, and through which account. */
-final class PermissionsCard extends CachingVBox {
+final class PermissionsCard extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
-    private final VBox lines = new CachingVBox(6);
+    private final VBox lines = new VBox(6);
     private Optional<ClusterSpec> shown = Optional.empty();
 
     PermissionsCard(ReviewViewModel model, Texts texts) {

@@ -5,7 +5,6 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.ScrollIntoView;
@@ -22,14 +21,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Lists the changes found by the dry run, grouped by target and component. */
-final class PlannedChangesCard extends CachingVBox {
+final class PlannedChangesCard extends VBox {
     /** With more nodes than this, all but the first start collapsed, because their changes are nearly identical. */
     private static final int MAX_EXPANDED_NODES = 3;
 
     private final ReviewViewModel model;
     private final Texts texts;
     private final ChangeFilterBar filter;
-    private final VBox targetList = new CachingVBox(14);
+    private final VBox targetList = new VBox(14);
     private final Map<String, TargetChangesGroup> groups = new HashMap<>();
     private Optional<PreparedPlan> groupedPlan = Optional.empty();
 

@@ -3,16 +3,16 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.Map;
 import javafx.geometry.Insets;
 import javafx.scene.control.CheckBox;
+import javafx.scene.layout.VBox;
 
 /** Lists the machines that the plan reboots, above the changes, with a consent checkbox for each. */
-final class RebootConsentBox extends CachingVBox {
+final class RebootConsentBox extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
     private List<String> shown = List.of();

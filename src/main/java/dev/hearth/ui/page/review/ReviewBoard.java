@@ -11,7 +11,6 @@ import dev.hearth.ui.componentgraph.ComponentBoard.Column;
 import dev.hearth.ui.componentgraph.ComponentBoard.View;
 import dev.hearth.ui.componentgraph.ComponentGraphViewModel;
 import dev.hearth.ui.componentgraph.ComponentOverview;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.dryrun.ChangeRows;
@@ -29,7 +28,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** The component graph of the Review page, with the selected component's changes and steps below it. */
-final class ReviewBoard extends CachingVBox {
+final class ReviewBoard extends VBox {
     /** The page scrolls, so the board needs a height of its own. */
     private static final double HEIGHT = 560;
 
@@ -38,7 +37,7 @@ final class ReviewBoard extends CachingVBox {
     private final Texts texts;
     private final StackPane graphContainer = new StackPane();
     private final StackPane listContainer = new StackPane();
-    private final VBox changeList = new CachingVBox(10);
+    private final VBox changeList = new VBox(10);
     private final ScrollPane changes;
     private final Region overview;
     private final StepDetailPane detail;

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -49,7 +48,7 @@ public final class ReviewPage implements WizardPage {
         sidebar.getChildren().add(new ExportCard(exports, texts, desktop));
         sidebar.setPrefWidth(390);
         sidebar.setMinWidth(310);
-        VBox content = new CachingVBox(
+        VBox content = new VBox(
                 GAP,
                 new SettingsCard(model, texts),
                 status,

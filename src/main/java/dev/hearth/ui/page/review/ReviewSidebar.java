@@ -6,7 +6,6 @@ import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.Icon;
@@ -20,11 +19,11 @@ import javafx.scene.layout.VBox;
  * The sidebar of the Review page: fault tolerance, duration, downloads, permissions, platform settings and what stays
  * unchanged.
  */
-final class ReviewSidebar extends CachingVBox {
+final class ReviewSidebar extends VBox {
     private final ReviewViewModel model;
     private final Texts texts;
-    private final VBox quorum = new CachingVBox(4);
-    private final VBox unchanged = new CachingVBox(6);
+    private final VBox quorum = new VBox(4);
+    private final VBox unchanged = new VBox(6);
     private final PlatformSummary facts;
     private final SummaryGrid platform;
     // The displayed values are cached, because a dry run sends about a hundred updates and most change nothing here.

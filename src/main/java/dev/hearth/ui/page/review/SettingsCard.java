@@ -2,15 +2,15 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import java.util.Optional;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** Shows the user's settings in three columns: network, nodes and platform. Hidden while the draft is incomplete. */
-final class SettingsCard extends CachingVBox {
+final class SettingsCard extends VBox {
     /** Fits a role, a short node name and an IP on one line. */
     private static final double NODES_WIDTH = 210;
 

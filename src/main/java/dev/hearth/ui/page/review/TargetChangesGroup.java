@@ -3,7 +3,6 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.ExpandButton;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
@@ -24,10 +23,10 @@ import javafx.scene.layout.VBox;
  * The collapsible list of changes on one target (a node, the cluster or this computer). The instance is reused during a
  * dry run, so that it keeps its focus and expansion state.
  */
-final class TargetChangesGroup extends CachingVBox {
+final class TargetChangesGroup extends VBox {
     private final ChangeRows rows;
     private final Texts texts;
-    private final VBox body = new CachingVBox(4);
+    private final VBox body = new VBox(4);
     private final Label count = Labels.singleLine("", "h-small", "h-muted");
     /** The reboot warning, which stays visible while the group is collapsed. */
     private final IconText reboot;

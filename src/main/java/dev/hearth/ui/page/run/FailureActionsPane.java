@@ -9,7 +9,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
@@ -29,7 +28,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /** The part of a failure's card that shows the most likely cause, the immediate actions and other possible causes. */
-final class FailureActionsPane extends CachingVBox {
+final class FailureActionsPane extends VBox {
     private final FailureDiagnosisViewModel diagnosis;
     private final ObservableValue<FailureDiagnosisViewModel.DiagnosisState> diagnosisState;
     /** Whether another Hearth instance holds the cluster lock, in which case no other action helps. */
@@ -37,13 +36,13 @@ final class FailureActionsPane extends CachingVBox {
 
     private final Texts texts;
     private final int step;
-    private final VBox likeliestCause = new CachingVBox(3);
+    private final VBox likeliestCause = new VBox(3);
     /**
      * The evidence for the cause. It is placed below the buttons, so that the buttons stay visible in a small window.
      */
-    private final VBox evidence = new CachingVBox(3);
+    private final VBox evidence = new VBox(3);
 
-    private final VBox otherCauses = new CachingVBox(8);
+    private final VBox otherCauses = new VBox(8);
     private final FlowPane buttons;
     private final Button remediateButton;
     private final Button retryButton;
@@ -194,7 +193,7 @@ final class FailureActionsPane extends CachingVBox {
      * @param remediates whether the remediation button belongs to this cause and is placed beside it
      */
     private Node otherCauseRow(Finding other, boolean remediates) {
-        VBox cause = new CachingVBox(
+        VBox cause = new VBox(
                 1,
                 Labels.wrapping(text(other).title(), "h-medium"),
                 Labels.wrapping(text(other).found(), "run-fact"));
@@ -228,7 +227,7 @@ final class FailureActionsPane extends CachingVBox {
 
     /** Shows the exact lines that would be run or written. */
     private Node commandPreview(Finding finding) {
-        return new CachingVBox(
+        return new VBox(
                 1,
                 finding.offers().stream()
                         .map(offer -> Labels.wrapping(

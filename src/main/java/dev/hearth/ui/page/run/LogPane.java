@@ -5,7 +5,6 @@ import dev.hearth.application.run.LogLevel;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Dropdown;
 import dev.hearth.ui.dryrun.ChangeLabels;
 import dev.hearth.ui.fx.Icon;
@@ -48,7 +47,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the log with filters and a copy action, and scrolls automatically while its end is visible. */
-final class LogPane extends CachingVBox {
+final class LogPane extends VBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -120,7 +119,7 @@ final class LogPane extends CachingVBox {
         copy.setOnAction(event -> copy(1));
         HBox searchRow = new HBox(8, step, search, copy);
         searchRow.setAlignment(Pos.CENTER_LEFT);
-        VBox filters = new CachingVBox(6, new HBox(8, target, component, level), searchRow);
+        VBox filters = new VBox(6, new HBox(8, target, component, level), searchRow);
         filters.getStyleClass().add("run-log-filters");
         getChildren().addAll(filters, list);
         getStyleClass().add("run-log-pane");

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
@@ -20,12 +19,13 @@ import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 
 /**
  * Shows the run's progress and current activity, and the buttons that stop it. Stopping immediately needs an inline
  * confirmation.
  */
-final class RunHeader extends CachingVBox {
+final class RunHeader extends VBox {
     /** Whether the selected step is on screen. If it has failed, its card has the retry buttons. */
     private final ObservableValue<Boolean> detailShown;
 

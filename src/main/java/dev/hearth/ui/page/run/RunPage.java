@@ -8,9 +8,7 @@ import dev.hearth.ui.componentgraph.ComponentBoard;
 import dev.hearth.ui.componentgraph.ComponentBoard.Column;
 import dev.hearth.ui.componentgraph.ComponentBoard.View;
 import dev.hearth.ui.componentgraph.ComponentOverview;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.graph.GraphModel;
@@ -48,7 +46,7 @@ public final class RunPage implements WizardPage {
     private static final double SHORT_WINDOW_HEIGHT = 640;
 
     private final RunViewModel model;
-    private final VBox root = new CachingVBox();
+    private final VBox root = new VBox();
     private final DialogOverlay view = new DialogOverlay(root);
     private final StackPane graphContainer = new StackPane();
     private final StackPane listContainer = new StackPane();
@@ -58,7 +56,6 @@ public final class RunPage implements WizardPage {
     private final ComponentBoard board;
     private final CloseDuringRunDialog closeDialog;
     private final PeriodicFxTask ticker;
-    private final ChunkedFxWork incrementalBuild = new ChunkedFxWork();
     private @Nullable GraphView graph;
     private @Nullable StepList list;
     /** Whether the current selection change comes from the user rather than from the run. */
@@ -180,26 +177,10 @@ public final class RunPage implements WizardPage {
                 .collect(Collectors.toSet()));
     }
 
-    /** Builds the graph and the list in separate events, because each is slow for a large plan. */
     private void show(Plan plan) {
-        graph = null;
-        list = null;
-        // The rows of the old list refer to steps that the new plan may not have.
-        listContainer.getChildren().clear();
-        incrementalBuild.restart(() -> {
-            GraphModel graphModel = GraphModel.of(plan);
-            incrementalBuild.enqueue(() -> {
-                GraphView graphView = new GraphView(graphModel, plan, model.labels(), new LaneLayout());
-                incrementalBuild.enqueue(() -> show(
-                        plan,
-                        graphModel,
-                        graphView,
-                        new StepList(model.labels(), model::step, graphModel, plan, this::pick)));
-            });
-        });
-    }
-
-    private void show(Plan plan, GraphModel graphModel, GraphView graphView, StepList steps) {
+        GraphModel graphModel = GraphModel.of(plan);
+        GraphView graphView = new GraphView(graphModel, plan, model.labels(), new LaneLayout());
+        StepList steps = new StepList(model.labels(), model::step, graphModel, plan, this::pick);
         graphView.setOnSelected(this::pick);
         graphView.setEvidence(model::evidence);
         for (int i = 0; i < plan.size(); i++) {
@@ -234,7 +215,6 @@ public final class RunPage implements WizardPage {
 
     /** Enables or disables animations. They are off for screenshots and for users who prefer reduced motion. */
     public void setMotion(boolean enabled) {
-        incrementalBuild.finishNow();
         if (graph != null) {
             graph.setAnimationsEnabled(enabled);
         }
@@ -264,12 +244,10 @@ public final class RunPage implements WizardPage {
 
     @Override
     public void focusFirst() {
-        incrementalBuild.runWhenDone(() -> {
-            if (board.viewProperty().getValue() != View.ALL_STEPS) {
-                board.focusSelectedCard();
-            } else if (list != null) {
-                list.requestFocus();
-            }
-        });
+        if (board.viewProperty().getValue() != View.ALL_STEPS) {
+            board.focusSelectedCard();
+        } else if (list != null) {
+            list.requestFocus();
+        }
     }
 }

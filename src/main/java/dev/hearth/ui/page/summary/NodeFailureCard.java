@@ -3,16 +3,16 @@ package dev.hearth.ui.page.summary;
 
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.util.Map;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 
 /** Explains what happens when a node of this cluster fails, and what to do then. */
-final class NodeFailureCard extends CachingVBox {
+final class NodeFailureCard extends VBox {
     NodeFailureCard(BuildSummary summary, String quorum, ObservableValue<String> failoverText, Texts texts) {
         Label quorumLabel = Labels.wrapping(quorum, "h-small");
         quorumLabel.setId("done-quorum");

@@ -4,7 +4,6 @@ package dev.hearth.ui.page.summary;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.access.AccessCards;
 import dev.hearth.ui.access.CopyableLine;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.UncachedScrollPane;
@@ -28,7 +27,7 @@ public final class SummaryPage implements WizardPage {
     private final SummaryViewModel model;
     private final Texts texts;
     private final AccessCards accessCards;
-    private final VBox content = new CachingVBox();
+    private final VBox content = new VBox();
 
     private Optional<MembersCard> membersCard = Optional.empty();
     private final ScrollPane root = new UncachedScrollPane(content);
@@ -61,16 +60,16 @@ public final class SummaryPage implements WizardPage {
         title.setId("done-title");
         title.setGraphic(
                 (summary.ready() ? Icon.OK : Icon.WARNING).create(summary.ready() ? "h-done" : "h-warn", "done-sign"));
-        VBox header = new CachingVBox(2, title, label(model.durationText(summary), "h-muted"));
+        VBox header = new VBox(2, title, label(model.durationText(summary), "h-muted"));
 
         GridPane columns = new GridPane();
         columns.setHgap(16);
         columns.getColumnConstraints().addAll(percentColumn(58), percentColumn(42));
-        VBox right = new CachingVBox(16);
+        VBox right = new VBox(16);
         right.getChildren().addAll(accessCards.create(summary.spec(), summary.webUis()));
         right.getChildren().add(nextStepsCard(summary));
         columns.add(
-                new CachingVBox(
+                new VBox(
                         16,
                         new VerificationCard(summary, texts, model.now()),
                         createMembersCard(summary),
@@ -78,7 +77,7 @@ public final class SummaryPage implements WizardPage {
                 0,
                 0);
         columns.add(right, 1, 0);
-        return new CachingVBox(12, header, columns);
+        return new VBox(12, header, columns);
     }
 
     private static ColumnConstraints percentColumn(double percent) {

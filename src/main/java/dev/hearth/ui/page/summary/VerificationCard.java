@@ -2,7 +2,6 @@
 package dev.hearth.ui.page.summary;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.RelativeTime;
@@ -20,7 +19,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** A table of the verified items, with the time and evidence of each. */
-final class VerificationCard extends CachingVBox {
+final class VerificationCard extends VBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -47,7 +46,7 @@ final class VerificationCard extends CachingVBox {
                 "h-small");
         count.setId("done-proved");
         count.setMinWidth(USE_PREF_SIZE);
-        VBox rows = new CachingVBox(8);
+        VBox rows = new VBox(8);
         rows.setId("done-proofs");
         summary.verifications().forEach(each -> rows.getChildren().add(row(each, texts, now)));
         getChildren().add(new Card(Icon.SHIELD, texts.get("done.proof"), rows).withHeaderControls(count));
@@ -62,7 +61,7 @@ final class VerificationCard extends CachingVBox {
                 .orElseGet(() -> texts.get("done.unseen"));
         Label evidence = Labels.wrapping(evidenceText, verified ? "h-mono" : "h-muted", "h-small");
         evidence.setId("done-proof-" + verification.item().id());
-        VBox labels = new CachingVBox(1, Labels.wrapping(title, "h-medium", "h-small"), evidence);
+        VBox labels = new VBox(1, Labels.wrapping(title, "h-medium", "h-small"), evidence);
         HBox.setHgrow(labels, Priority.ALWAYS);
         String time = verification
                 .observation()

@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.application.ForgetCluster;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
@@ -44,7 +43,7 @@ final class ForgetClusterDialog {
                 .bind(Bindings.createBooleanBinding(
                         () -> !model.isReady(), model.secretLossAcceptedProperty(), model.deletingProperty()));
 
-        VBox details = new CachingVBox(8);
+        VBox details = new VBox(8);
         model.failureProperty().when(details.sceneProperty().isNotNull()).subscribe(failure -> {
             details.getChildren()
                     .setAll(failure.stream()

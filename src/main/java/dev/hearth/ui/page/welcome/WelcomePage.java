@@ -8,7 +8,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.HealthIcon;
@@ -17,7 +16,6 @@ import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
-import dev.hearth.ui.fx.ChunkedFxWork;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
@@ -35,7 +33,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -58,16 +55,15 @@ public final class WelcomePage implements WizardPage {
     private final ForgetClusterViewModel forget;
     private final Texts texts;
     private final InstantSource clock;
-    private final VBox recent = new CachingVBox(6);
-    private final VBox unreadable = new CachingVBox(8);
-    private final VBox problems = new CachingVBox(8);
+    private final VBox recent = new VBox(6);
+    private final VBox unreadable = new VBox(8);
+    private final VBox problems = new VBox(8);
     private final Button create;
 
     /** Each updates the texts of one row that contain an age. */
     private final List<Runnable> ageUpdates = new ArrayList<>();
 
     private final DialogOverlay view;
-    private final ChunkedFxWork incrementalBuild = new ChunkedFxWork();
 
     /**
      * Creates the page.
@@ -113,11 +109,11 @@ public final class WelcomePage implements WizardPage {
             HBox.setHgrow(card, Priority.ALWAYS);
             card.setPrefWidth(360);
         }
-        VBox header = new CachingVBox(
+        VBox header = new VBox(
                 8,
                 Labels.wrapping(texts.get("welcome.title"), "h-display"),
                 Labels.wrapping(texts.get("welcome.text"), "h-lead", "h-muted"));
-        VBox column = new CachingVBox(20, header, problems, choices, openCard);
+        VBox column = new VBox(20, header, problems, choices, openCard);
         column.setMaxWidth(820);
         HBox centred = new HBox(column);
         HBox.setHgrow(column, Priority.ALWAYS);
@@ -126,10 +122,7 @@ public final class WelcomePage implements WizardPage {
         view = new DialogOverlay(PageScrollPanes.wrap(centred));
         model.importSourceProperty()
                 .subscribe(
-                        selected -> selected.ifPresentOrElse(source -> showDialog(() -> dialogs.apply(source)), () -> {
-                            incrementalBuild.cancel();
-                            view.hide();
-                        }));
+                        selected -> selected.ifPresentOrElse(source -> view.show(dialogs.apply(source)), view::hide));
         forget.requestProperty()
                 .subscribe((oldValue, newValue) -> newValue.map(request ->
                                 ForgetClusterDialog.of(forget, request.inventory(), name(request.cluster()), texts))
@@ -168,14 +161,6 @@ public final class WelcomePage implements WizardPage {
     @Override
     public void focusFirst() {
         create.requestFocus();
-    }
-
-    /** Builds the dialog in one FX event and shows it in the next, so that neither event blocks the UI for long. */
-    private void showDialog(Supplier<ModalDialog> form) {
-        incrementalBuild.restart(() -> {
-            ModalDialog dialog = form.get();
-            incrementalBuild.enqueue(() -> view.show(dialog));
-        });
     }
 
     private Button importButton(ImportSource source, Icon icon) {

@@ -9,7 +9,6 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
@@ -56,8 +55,8 @@ public final class AddNodeDialog {
     private final PreflightCard checks;
     private final Label stepLabel = Labels.singleLine("", "h-muted");
     private final StackPane content = new StackPane();
-    private final VBox rows = new CachingVBox(12);
-    private final VBox secrets = new CachingVBox(7);
+    private final VBox rows = new VBox(12);
+    private final VBox secrets = new VBox(7);
     private final Map<FieldModel, TextRow> secretRows = new HashMap<>();
     /** Whether the dry run is in progress. Empty during the delay before the busy indicator appears. */
     private final ObservableValue<Optional<Boolean>> dryRunning;
@@ -212,7 +211,7 @@ public final class AddNodeDialog {
                             : (spec.quorum().servers() % 2 == 0 ? Icon.WARNING : Icon.OK)
                                     .create(spec.quorum().servers() % 2 == 0 ? "h-warn" : "h-done"));
         });
-        return UncachedScrollPane.of(new CachingVBox(10, editor, reachability, quorum));
+        return UncachedScrollPane.of(new VBox(10, editor, reachability, quorum));
     }
 
     private Node reviewStep() {

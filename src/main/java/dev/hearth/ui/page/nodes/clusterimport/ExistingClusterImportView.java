@@ -9,7 +9,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.clusterimport.ImportMethodView;
 import dev.hearth.ui.clusterimport.ImportMethodViewModel;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.TextRow;
@@ -33,7 +32,7 @@ import javafx.scene.layout.VBox;
 public final class ExistingClusterImportView implements ImportMethodView {
     private final ExistingClusterImportViewModel model;
     private final Texts texts;
-    private final VBox form = new CachingVBox(9);
+    private final VBox form = new VBox(9);
     private final TextRow name;
 
     public ExistingClusterImportView(ExistingClusterImportViewModel model, Texts texts, DesktopIntegration desktop) {
@@ -72,7 +71,7 @@ public final class ExistingClusterImportView implements ImportMethodView {
                                 .ifPresent(model::loadKubeconfig)),
                 texts.get("help.adoption-kubeconfig"));
         choose.setAccessibleText(label + ": " + choose.getText().replace("_", ""));
-        VBox column = new CachingVBox(6, choose);
+        VBox column = new VBox(6, choose);
         HBox.setHgrow(column, Priority.ALWAYS);
         model.serversProperty()
                 .subscribe(state -> column.getChildren()
@@ -171,7 +170,7 @@ public final class ExistingClusterImportView implements ImportMethodView {
         result.adoption()
                 .unmanaged()
                 .forEach(setting -> lines.add(Labels.wrapping(setting, "h-mono", "h-small", "h-muted")));
-        return new CachingVBox(10, lines.toArray(javafx.scene.Node[]::new));
+        return new VBox(10, lines.toArray(javafx.scene.Node[]::new));
     }
 
     private String orNone(String text) {

@@ -5,15 +5,15 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Icon;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
 
 /** Shows the fault tolerance of the entered servers, even while other input is missing. */
-public final class FaultToleranceLine extends CachingVBox {
+public final class FaultToleranceLine extends VBox {
     private final Texts texts;
     private final Label line = Labels.wrapping("", "h-small");
 

@@ -6,7 +6,6 @@ import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.domain.ssh.SshHostList;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
@@ -42,7 +41,7 @@ public final class HostPickerDialog {
 
     private final HostPickerViewModel model;
     private final Texts texts;
-    private final VBox list = new CachingVBox(6);
+    private final VBox list = new VBox(6);
     private final Label invalidLinesLabel = Labels.wrapping("", "h-small");
     private final Button addButton;
 

@@ -6,7 +6,6 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.AdvancedSection;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.ProblemRow;
@@ -29,7 +28,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.layout.VBox;
 
 /** Edits the selected node's name, address, role and SSH overrides, and tests its connection. */
-public final class NodeEditor extends CachingVBox {
+public final class NodeEditor extends VBox {
 
     private final NodesViewModel model;
     private final DraftModel draft;
@@ -37,7 +36,7 @@ public final class NodeEditor extends CachingVBox {
     private final List<TextRow> rows = new ArrayList<>();
     private final SshOverridePane sshOverride;
     private final Button testButton;
-    private final VBox result = new CachingVBox();
+    private final VBox result = new VBox();
     private final Card card;
 
     public NodeEditor(NodesViewModel model, DraftModel draft, Texts texts, DesktopIntegration desktop) {

@@ -6,7 +6,6 @@ import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.RelativeTime;
@@ -38,7 +37,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Shows the preflight findings grouped by check, most severe first. */
-public final class PreflightCard extends CachingVBox {
+public final class PreflightCard extends VBox {
     /** Minimum width in pixels at which the button's text fits beside the view switch. */
     private static final double MIN_WIDTH_FOR_BUTTON_TEXT = 440;
 
@@ -48,7 +47,7 @@ public final class PreflightCard extends CachingVBox {
     private final Label age = Labels.singleLine("", "h-muted", "h-small");
     private final ObservableValue<PreflightViewModel.State> displayedState;
     private final HBox headline = new HBox(10);
-    private final VBox groups = new CachingVBox();
+    private final VBox groups = new VBox();
     private final Button runButton;
     private final SegmentedControl viewSwitch;
     private boolean matrixMode;

@@ -3,15 +3,15 @@ package dev.hearth.ui.page.nodes.editor;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.KeychainCheckBox;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
+import javafx.scene.layout.VBox;
 
 /** The default SSH settings for all nodes: user, port, authentication method and sudo. */
-public final class SshDefaultsCard extends CachingVBox {
+public final class SshDefaultsCard extends VBox {
     private final SshSettingsForm rows;
 
     public SshDefaultsCard(NodesViewModel model, DraftModel draft, Texts texts, DesktopIntegration desktop) {

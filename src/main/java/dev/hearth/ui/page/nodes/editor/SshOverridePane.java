@@ -3,17 +3,17 @@ package dev.hearth.ui.page.nodes.editor;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.SegmentedControl;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.List;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /**
  * Lets the user choose between the default SSH settings and overrides for the selected node, and edit the overrides.
  */
-final class SshOverridePane extends CachingVBox {
+final class SshOverridePane extends VBox {
     private final SshSettingsForm rows;
 
     SshOverridePane(NodesViewModel model, Texts texts, DesktopIntegration desktop) {

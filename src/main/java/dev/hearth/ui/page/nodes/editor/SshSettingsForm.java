@@ -4,7 +4,6 @@ package dev.hearth.ui.page.nodes.editor;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.AdvancedSection;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.PathRow;
 import dev.hearth.ui.control.TextRow;
@@ -20,12 +19,13 @@ import javafx.beans.binding.BooleanBinding;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableStringValue;
 import javafx.beans.value.ObservableValue;
+import javafx.scene.layout.VBox;
 
 /**
  * Edits SSH settings: either the defaults or one node's overrides. Passwords go to the secret store, never into the
  * draft.
  */
-public final class SshSettingsForm extends CachingVBox {
+public final class SshSettingsForm extends VBox {
     private final List<TextRow> rows;
     private final List<ChoiceRow> choices;
     private final NodesViewModel model;

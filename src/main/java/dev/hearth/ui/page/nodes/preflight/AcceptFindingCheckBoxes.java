@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.fx.Icon;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,13 +22,13 @@ import javafx.scene.layout.VBox;
  * Checkboxes with which the user accepts the findings of a check: one for all affected nodes, plus one per node if only
  * some are accepted or the user expands them. In both cases, the acceptance is recorded separately for each node.
  */
-final class AcceptFindingCheckBoxes extends CachingVBox {
+final class AcceptFindingCheckBoxes extends VBox {
     private final PreflightViewModel model;
     private final Texts texts;
     private final String title;
     private final Map<Finding, CheckBox> checkBoxes = new LinkedHashMap<>();
     private final CheckBox acceptAll = new CheckBox();
-    private final VBox rows = new CachingVBox();
+    private final VBox rows = new VBox();
     private final Button expandButton;
     private boolean expanded;
 

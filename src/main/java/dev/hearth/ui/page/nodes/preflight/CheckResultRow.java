@@ -3,7 +3,6 @@ package dev.hearth.ui.page.nodes.preflight;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +16,13 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /**
  * Shows one check across all nodes. Nodes with the same result are grouped, with per-node values on request. Failures
  * include the reason and the fix.
  */
-public final class CheckResultRow extends CachingVBox {
+public final class CheckResultRow extends VBox {
     private final PreflightViewModel.Group group;
     private final PreflightViewModel model;
     private final Texts texts;

@@ -8,7 +8,6 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.port.Preflight.Status;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemViews;
@@ -17,12 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 
 /**
  * Shows what a check found, what it requires, why, and how to fix it. The user can let Hearth remediate the finding or
  * accept it.
  */
-final class FindingDetailPane extends CachingVBox {
+final class FindingDetailPane extends VBox {
     /** The number of command lines visible without scrolling. */
     private static final int VISIBLE_COMMAND_LINES = 4;
 
@@ -65,7 +65,7 @@ final class FindingDetailPane extends CachingVBox {
                 .distinct()
                 .collect(Collectors.joining("\n"));
         ProblemText merged = new ProblemText(text.title(), found, detail, required, text.why(), text.fix());
-        CachingVBox description = new CachingVBox(2);
+        VBox description = new VBox(2);
         description.getChildren().addAll(ProblemViews.description(merged, texts));
         String copyId = "finding-" + findings.getFirst().id().replace('/', '-').replace('.', '-') + "-copy";
         getChildren().add(ProblemViews.withCopyButton(description, copyId, () -> merged.toPlainText(texts), texts));

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.nodes.preflight;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.NodeLink;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
@@ -29,7 +28,7 @@ import javafx.scene.layout.VBox;
  * colour, and shows the measurements. If space is short, only the icon and round-trip time remain, and the rest moves
  * to a tooltip.
  */
-public final class NodeLinkMatrix extends CachingVBox {
+public final class NodeLinkMatrix extends VBox {
     /**
      * Round-trip thresholds in milliseconds. A home LAN stays below the first, and etcd requires less than the second.
      */
@@ -153,7 +152,7 @@ public final class NodeLinkMatrix extends CachingVBox {
                                         "link.mtu", Map.of("mtu", link.mtuOk() ? String.valueOf(mtu) : "< " + mtu))))
                 .flatMap(Optional::stream)
                 .toList();
-        VBox cell = new CachingVBox(0, ratingLabel);
+        VBox cell = new VBox(0, ratingLabel);
         Stream.of(latency, portsAndMtu)
                 .filter(value -> !value.isEmpty())
                 .forEach(value ->

@@ -2,7 +2,6 @@
 package dev.hearth.ui.page.nodes.preflight;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
@@ -14,14 +13,14 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /** Summarizes the checks that every node passed in one sentence, with their names and values on request. */
-public final class PassedChecksRow extends CachingVBox {
+public final class PassedChecksRow extends VBox {
     public PassedChecksRow(List<PreflightViewModel.Group> passed, PreflightViewModel model, Texts texts) {
         Label count = Labels.wrapping(
                 texts.get(
                         passed.size() == 1 ? "preflight.fine.one" : "preflight.fine",
                         Map.of("count", String.valueOf(passed.size()))),
                 "h-medium");
-        VBox details = new CachingVBox();
+        VBox details = new VBox();
         details.setId("preflight-figures");
         HBox.setHgrow(count, Priority.ALWAYS);
         HBox header = new HBox(

@@ -5,7 +5,6 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ScrollIntoView;
 import dev.hearth.ui.fx.Fonts;
@@ -233,7 +232,7 @@ public final class PreflightMatrix extends GridPane {
         String title = Optional.ofNullable(finding.problem())
                 .map(problem -> ProblemText.of(problem, texts).title())
                 .orElse("");
-        VBox pane = new CachingVBox(
+        VBox pane = new VBox(
                 4, Labels.wrapping(title, "h-medium"), new FindingDetailPane(List.of(finding), false, model, texts));
         pane.setId("preflight-matrix-detail");
         pane.getStyleClass().add("h-matrix-detail");

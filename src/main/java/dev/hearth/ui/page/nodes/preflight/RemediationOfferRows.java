@@ -5,7 +5,6 @@ import atlantafx.base.theme.Styles;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.ui.control.Buttons;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.util.HashSet;
@@ -19,12 +18,13 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
 
 /**
  * Shows the exact lines that Hearth would run or write to remediate a finding, with a button that selects or deselects
  * the remediation.
  */
-final class RemediationOfferRows extends CachingVBox {
+final class RemediationOfferRows extends VBox {
     /** The number of lines shown while collapsed. If only one more line would be hidden, all lines are shown. */
     private static final int COLLAPSED_LINES = 3;
 
@@ -79,7 +79,7 @@ final class RemediationOfferRows extends CachingVBox {
         HBox footer = new HBox(10, button, selectedLabel);
         footer.setAlignment(Pos.CENTER_LEFT);
         getChildren()
-                .add(new CachingVBox(
+                .add(new VBox(
                         4,
                         Labels.wrapping(
                                 texts.get("preflight.mend.lines", Map.of("node", offer.node())), "h-small", "h-muted"),

@@ -3,7 +3,6 @@ package dev.hearth.ui.page.nodes.ssh;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.LocalSshSettings.AgentKey;
-import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
@@ -17,7 +16,7 @@ import javafx.scene.layout.VBox;
 /** Lists the SSH agent's keys with their fingerprints, or explains what to do if there is no agent or key. */
 public final class SshAgentKeyList extends HBox {
     private final Texts texts;
-    private final VBox rows = new CachingVBox(3);
+    private final VBox rows = new VBox(3);
 
     public SshAgentKeyList(String id, SshAgentKeys keys, Texts texts) {
         this.texts = texts;
@@ -53,7 +52,7 @@ public final class SshAgentKeyList extends HBox {
                 "h-small",
                 "h-medium");
         Label fingerprint = Labels.wrapping(key.fingerprint(), "h-mono", "h-small", "h-muted");
-        VBox row = new CachingVBox(0, name, fingerprint);
+        VBox row = new VBox(0, name, fingerprint);
         row.setAccessibleText(name.getText() + " " + key.fingerprint());
         return row;
     }
