@@ -124,6 +124,19 @@ class ComponentsIT {
     }
 
     @Test
+    void metalLbAndImagePullsDoNotWaitForCertificate() {
+        Set<StepId> waiting = new HashSet<>(Set.of(PlatformStepIds.CERTIFICATE));
+        for (Step step : plan(Components.ALL, SimulatorFixtures.RELEASES).steps()) {
+            if (step.info().edges().stream().anyMatch(edge -> waiting.contains(edge.dependency()))) {
+                waiting.add(step.info().id());
+            }
+        }
+        assertTrue(waiting.contains(PlatformStepIds.HTTPS));
+        assertFalse(waiting.contains(PlatformStepIds.ADDRESS_POOLS));
+        assertTrue(waiting.stream().noneMatch(id -> id.value().endsWith("pull-images")));
+    }
+
+    @Test
     void addedComponentAppearsInPlanHealthAndGitTree() throws Exception {
         Map<String, Releases.Component> entries = new HashMap<>(SimulatorFixtures.RELEASES.components());
         entries.put("whoami", WhoamiComponent.RELEASE);

@@ -6,12 +6,14 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 
 /** Client for Cloudflare's API v4. It uses an API token, never the global API key, which has unrestricted access. */
 final class CloudflareApi implements DnsApi {
@@ -106,6 +108,10 @@ final class CloudflareApi implements DnsApi {
         boolean invalid = detail.contains("Invalid access token") || detail.contains("Invalid API Token");
         if (codes.contains(6003)) {
             return PROVIDER.malformedCredential().withDetail(detail);
+        }
+        Matcher ipFilter = DnsProvider.Cloudflare.IP_FILTER_ERROR.matcher(detail);
+        if (ipFilter.find()) {
+            return PROVIDER.blockedByIpFilter(ipFilter.group(1)).withDetail(detail);
         }
         boolean unauthenticated = codes.contains(10000) && permission.equals("Zone:Read");
         if (response.status() == 401 || invalid || unauthenticated) {

@@ -60,6 +60,10 @@ record HttpDnsProvider(String title, String credentialsUrl) {
         return problem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN).withArg("permission", permission);
     }
 
+    Problem blockedByIpFilter(String clientAddress) {
+        return problem(ProblemCode.DNS_CREDENTIAL_IP_FILTER).withArg("address", clientAddress);
+    }
+
     Problem clockSkew(String localTime, String serverTime) {
         return Problem.blocking(
                 ProblemCode.DNS_CLOCK, Map.of("provider", title, "found", localTime, "required", serverTime));

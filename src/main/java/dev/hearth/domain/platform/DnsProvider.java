@@ -2,6 +2,7 @@
 package dev.hearth.domain.platform;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,13 @@ public sealed interface DnsProvider {
 
     /** Cloudflare. The secret is an API token with Zone:Read and DNS:Edit. */
     record Cloudflare() implements TokenProvider {
+        /**
+         * Matches the error for a client outside the token's IP filter, and captures the client's IP address. The error
+         * code, 9109, also stands for an unknown token and a missing permission.
+         */
+        public static final Pattern IP_FILTER_ERROR =
+                Pattern.compile("Cannot use the access token from location: ([0-9a-fA-F.:]*[0-9a-fA-F])");
+
         @Override
         public String id() {
             return "cloudflare";

@@ -407,6 +407,8 @@ public enum ProblemCode {
      * Arguments: {@code provider}, {@code permission} (the missing permission, in the provider's terms), {@code page}.
      */
     DNS_CREDENTIAL_FORBIDDEN,
+    /** Arguments: {@code provider}, {@code address} (the client's public IP address), {@code page}. */
+    DNS_CREDENTIAL_IP_FILTER,
     /** Arguments: {@code provider}, {@code found} (the local time), {@code required} (the provider's time). */
     DNS_CLOCK,
     /** Arguments: {@code provider}, {@code seconds} (how long to wait). */
@@ -456,6 +458,7 @@ public enum ProblemCode {
     ACME_EMAIL,
     /** Arguments: {@code server}. */
     ACME_ACCOUNT,
+    ACME_BUSY,
     ACME_TLS,
     ACME_UNREACHABLE,
     /**

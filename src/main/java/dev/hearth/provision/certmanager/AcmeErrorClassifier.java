@@ -28,6 +28,12 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
     private static final Pattern DENIED_ACTION = Pattern.compile("not authorized to perform: (route53:\\w+)");
     private static final Pattern ACME_ERROR = Pattern.compile("urn:ietf:params:acme:error:(\\w+)");
 
+    /**
+     * Let's Encrypt sheds load with the same error type as a rate limit. cert-manager retries the request by itself.
+     */
+    private static final Pattern BUSY = Pattern.compile(
+            "503 urn:ietf:params:acme:error:rateLimited|urn:ietf:params:acme:error:rateLimited: Service busy");
+
     /** Let's Encrypt's messages for a key whose account no longer exists. */
     private static final Pattern DEAD_ACCOUNT =
             Pattern.compile("public key exists but is |Account is not valid|accountDoesNotExist");
@@ -71,11 +77,13 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
 
     private static Map<Pattern, ProblemCode> providerPatterns() {
         Map<Pattern, ProblemCode> all = new LinkedHashMap<>();
+        all.put(BUSY, ProblemCode.ACME_BUSY);
         all.put(DEAD_ACCOUNT, ProblemCode.ACME_ACCOUNT);
         all.put(NO_KEY_ID, ProblemCode.ACME_ACCOUNT);
         all.put(SECRET_ABSENT, ProblemCode.CERTIFICATE_CREDENTIAL_ABSENT);
         all.put(CLOCK_SKEW, ProblemCode.CERTIFICATE_CLOCK);
         all.put(THROTTLED, ProblemCode.DNS_THROTTLED);
+        all.put(DnsProvider.Cloudflare.IP_FILTER_ERROR, ProblemCode.DNS_CREDENTIAL_IP_FILTER);
         all.put(UNKNOWN_CREDENTIAL, ProblemCode.DNS_CREDENTIAL_UNKNOWN);
         all.put(SECRET_WRONG, ProblemCode.DNS_SECRET_WRONG);
         all.put(FORBIDDEN, ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
@@ -92,7 +100,7 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
      * transient.
      */
     Optional<Problem> classify(String message) {
-        Matcher error = ACME_ERROR.matcher(message);
+        Matcher error = ACME_ERROR.matcher(BUSY.matcher(message).replaceAll(""));
         while (error.find()) {
             ProblemCode code = BY_ACME.get(error.group(1));
             if (code != null) {
@@ -129,7 +137,8 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
     private Problem toProblem(ProblemCode code, String message) {
         Problem problem = Problem.blocking(code, arguments(code, message)).withDetail(message);
         return switch (code) {
-            case ACME_UNREACHABLE, CERTIFICATE_CREDENTIAL_ABSENT, DNS_THROTTLED -> problem.withRetry(RetryHint.SOON);
+            case ACME_BUSY, ACME_UNREACHABLE, CERTIFICATE_CREDENTIAL_ABSENT, DNS_THROTTLED ->
+                problem.withRetry(RetryHint.SOON);
             default -> problem;
         };
     }
@@ -139,7 +148,7 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
             case ACME_RATE_LIMITED ->
                 Map.of("server", server, "domain", domain, "until", extract(RETRY_AFTER, message, "-"));
             case ACME_EMAIL -> Map.of("server", server, "email", Objects.requireNonNullElse(acme.email(), "-"));
-            case ACME_ACCOUNT, ACME_TLS, ACME_UNREACHABLE -> Map.of("server", server);
+            case ACME_ACCOUNT, ACME_BUSY, ACME_TLS, ACME_UNREACHABLE -> Map.of("server", server);
             case CERTIFICATE_CREDENTIAL_ABSENT ->
                 Map.of(
                         "object",
@@ -158,6 +167,14 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
                         acme.provider().credentialsUrl(),
                         "permission",
                         extract(DENIED_ACTION, message, requiredPermissions()));
+            case DNS_CREDENTIAL_IP_FILTER ->
+                Map.of(
+                        "provider",
+                        acme.provider().title(),
+                        "page",
+                        acme.provider().credentialsUrl(),
+                        "address",
+                        extract(DnsProvider.Cloudflare.IP_FILTER_ERROR, message, "-"));
             case DNS_ZONE_MISSING ->
                 Map.of(
                         "provider",

@@ -63,10 +63,12 @@ public final class CertManagerComponent implements Component {
                 context.services());
     }
 
+    /**
+     * The next components are installed during the DNS-01 challenges, which take minutes and need nothing from them.
+     */
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return InstallOrderEdges.toleratingCertificateFailure(
-                spec, PlatformStepIds.CERTIFICATE, PlatformStepIds.CERT_MANAGER_WEBHOOK);
+        return InstallOrderEdges.after(PlatformStepIds.CERT_MANAGER_WEBHOOK);
     }
 
     @Override

@@ -125,6 +125,15 @@ class CloudflareApiIT {
     }
 
     @Test
+    void namesIpFilterOfToken() {
+        Problem problem = assertZoneListFails(
+                403,
+                error(9109, "Cannot use the access token from location: 203.0.113.9"),
+                ProblemCode.DNS_CREDENTIAL_IP_FILTER);
+        assertEquals("203.0.113.9", problem.args().get("address"));
+    }
+
+    @Test
     void reportsMissingPermissionForReadOnlyToken() {
         cloudflare.on("POST /zones/023e/dns_records", 403, error(10000, "Authentication error"));
         Problem problem = assertProblem(() -> {

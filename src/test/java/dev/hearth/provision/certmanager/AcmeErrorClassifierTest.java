@@ -110,6 +110,29 @@ class AcmeErrorClassifierTest {
     }
 
     @Test
+    void retriesServiceBusyInsteadOfReportingRateLimit() {
+        String busy =
+                "Failed to register ACME account: 503 urn:ietf:params:acme:error:rateLimited: Service busy; retry later.";
+        Problem problem = classifierFor(ROUTE53).classify(busy).orElseThrow();
+        assertEquals(ProblemCode.ACME_BUSY, problem.code());
+        assertEquals(RetryHint.SOON, problem.retry());
+
+        String alsoLimited = busy + "; 429 urn:ietf:params:acme:error:rateLimited: too many certificates";
+        assertEquals(
+                ProblemCode.ACME_RATE_LIMITED,
+                classifierFor(ROUTE53).classify(alsoLimited).orElseThrow().code());
+    }
+
+    @Test
+    void namesCloudflareIpFilter() {
+        Problem problem = classifierFor(new DnsProvider.Cloudflare())
+                .classify("Error: 9109: Cannot use the access token from location: 2001:db8::7")
+                .orElseThrow();
+        assertEquals(ProblemCode.DNS_CREDENTIAL_IP_FILTER, problem.code());
+        assertEquals("2001:db8::7", problem.args().get("address"));
+    }
+
+    @Test
     void retriesTransientErrors() {
         assertEquals(
                 RetryHint.SOON,
