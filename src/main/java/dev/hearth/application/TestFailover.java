@@ -10,7 +10,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.provision.failover.FailoverPlanFactory;
 import java.util.Optional;
 
-/** Moves the VIP to another server and measures how long the API server is unreachable. */
+/** Measures how long the API server, HTTPS and cluster DNS are unavailable when the pod that serves each one stops. */
 public class TestFailover {
     private final ClusterScopedAdapters ports;
 

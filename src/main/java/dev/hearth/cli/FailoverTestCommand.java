@@ -7,12 +7,14 @@ import dev.hearth.domain.problem.ProblemException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code hearth failover-test} (alias {@code hearth drill}): tests the failover of the VIP. */
+/** {@code hearth failover-test} (alias {@code hearth drill}): tests the failover of the VIP, HTTPS and cluster DNS. */
 @Command(
         name = "failover-test",
         mixinStandardHelpOptions = true,
         aliases = "drill",
-        description = "Move the control-plane virtual IP (VIP) to another server and measure the API server downtime.")
+        description =
+                "Move the control-plane virtual IP (VIP), stop a Traefik and a CoreDNS pod, and measure the downtime"
+                        + " of the API server, HTTPS and cluster DNS.")
 final class FailoverTestCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();

@@ -75,6 +75,8 @@ final class TraefikWorkload {
                 .withMaxSkew(1)
                 .withTopologyKey("kubernetes.io/hostname")
                 .withWhenUnsatisfiable("ScheduleAnyway")
+                // During a rolling update, the old pods must not influence where the new ones run.
+                .withMatchLabelKeys("pod-template-hash")
                 .withNewLabelSelector()
                 .withMatchLabels(SELECTOR)
                 .endLabelSelector()

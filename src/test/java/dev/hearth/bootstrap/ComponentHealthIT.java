@@ -13,6 +13,7 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.CoreDnsManifests;
 import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.TraefikManifests;
@@ -204,6 +205,7 @@ class ComponentHealthIT extends AbstractCommandTest {
     @Test
     void listsWarningsAndSkippedChecksWithoutChangingExitCode() throws Exception {
         build(3, "control-plane");
+        delete(CoreDnsManifests.AUTOSCALER);
         assertStatus(
                 ExitCodes.OK,
                 Map.of(),

@@ -115,7 +115,9 @@ class SimulatedBuildIT {
         // The verification step waits for kube-vip on the new server but changes nothing.
         assertTrue(
                 appliedSteps().stream()
-                        .allMatch(step -> step.startsWith("node4/") || VERIFICATION_STEPS.contains(step)),
+                        .allMatch(step -> step.startsWith("node4/")
+                                || step.equals("cluster/scale-coredns")
+                                || VERIFICATION_STEPS.contains(step)),
                 () -> appliedSteps().toString());
         assertTrue(
                 appliedSteps().stream().anyMatch(step -> step.contains("join")),
@@ -286,7 +288,9 @@ class SimulatedBuildIT {
                         "node1/replace",
                         "node1/join-server",
                         "cluster/vip-interfaces",
-                        "cluster/verify"),
+                        "cluster/verify",
+                        "cluster/scale-coredns",
+                        "cluster/spread-coredns"),
                 skippedSteps());
         try (KubernetesApi api = api("192.168.5.200", "node2")) {
             assertEquals(Set.of("node1", "node2", "node3", "node4"), voters(api));

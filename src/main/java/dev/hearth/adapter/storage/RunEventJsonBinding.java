@@ -143,6 +143,7 @@ final class RunEventJsonBinding {
         @JsonSubTypes.Type(name = "node-conditions", value = StepFact.NodeConditions.class),
         @JsonSubTypes.Type(name = "cached-binaries", value = StepFact.CachedBinaries.class),
         @JsonSubTypes.Type(name = "failover", value = StepFact.Failover.class),
+        @JsonSubTypes.Type(name = "downtime", value = StepFact.Downtime.class),
         @JsonSubTypes.Type(name = "image-drift", value = StepFact.ImageDrift.class),
         @JsonSubTypes.Type(name = "k3s-left-installed", value = StepFact.K3sLeftInstalled.class)
     })

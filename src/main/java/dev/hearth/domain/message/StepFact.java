@@ -33,6 +33,17 @@ public sealed interface StepFact {
     record Failover(String from, String to, String seconds) implements StepFact {}
 
     /**
+     * How long a service did not answer in a failover test, after one of its replicas was evicted.
+     *
+     * @param service {@link #INGRESS} or {@link #DNS}
+     * @param seconds with one decimal place
+     */
+    record Downtime(String service, String seconds) implements StepFact {
+        public static final String INGRESS = "ingress";
+        public static final String DNS = "dns";
+    }
+
+    /**
      * Files in Git that the user has modified and whose workloads therefore keep a container image other than the
      * planned one. The user must decide whether to update them.
      *

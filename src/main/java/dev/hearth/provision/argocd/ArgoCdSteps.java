@@ -158,6 +158,10 @@ public final class ArgoCdSteps {
                 PlatformStepIds.REPOSITORY_CREDENTIAL,
                 PlatformStepIds.ROUTES,
                 PlatformStepIds.UNUSED_ISSUERS));
+        if (spec.nodes().size() > 1) {
+            // A pod that is evicted later would look like one that Argo CD restarted.
+            prerequisites.add(PlatformStepIds.SPREAD_TRAEFIK);
+        }
         // Wait for every step that applies manifests, even if the recommended order is not enforced, because Argo CD
         // may take over only objects that already exist.
         prerequisites.addAll(treeBuilder.findStepsNotImpliedBy(prerequisites));

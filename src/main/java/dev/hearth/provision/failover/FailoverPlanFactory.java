@@ -3,10 +3,12 @@ package dev.hearth.provision.failover;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
+import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.provision.cluster.AccessClusterStep;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.ControlPlaneSteps;
@@ -14,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Creates the plan of a VIP failover test: check that the cluster is healthy, move the VIP, and verify that the cluster
- * is healthy again.
+ * Creates the plan of a failover test: check that the cluster is healthy, move the VIP, evict a replica of Traefik and
+ * one of CoreDNS, and verify that the cluster is healthy again.
  */
 public final class FailoverPlanFactory {
     static final StepId FAILOVER = StepId.of(WellKnownStepIds.FAILOVER);
@@ -32,7 +34,19 @@ public final class FailoverPlanFactory {
         spec.servers().forEach(node -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, node, ports)));
         steps.add(new AccessClusterStep(spec, ports));
         steps.add(new TestFailoverStep(spec, ports));
-        steps.add(ControlPlaneSteps.verify(spec, List.of(Edge.hard(FAILOVER, "restored")), ports));
+        List<ReplicatedService> services = new ArrayList<>();
+        PlatformSpec platform = spec.platform();
+        if (platform != null) {
+            services.add(new ReplicatedService.Ingress(
+                    spec.addresses().traefik(), platform.host(TraefikManifests.HOST), ports.network()));
+        }
+        services.add(new ReplicatedService.ClusterDns(spec, ports.network()));
+        for (ReplicatedService service : services) {
+            steps.add(
+                    new TestReplicaFailoverStep(service, steps.getLast().info().id(), spec, ports));
+        }
+        steps.add(ControlPlaneSteps.verify(
+                spec, List.of(Edge.hard(steps.getLast().info().id(), "restored")), ports));
         return Plan.of(steps, true);
     }
 }

@@ -16,6 +16,7 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.StepPorts;
@@ -26,7 +27,6 @@ import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,8 +37,7 @@ import java.util.Optional;
  */
 final class TestFailoverStep implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    /** Number of consecutive responses that count as recovered. */
-    private static final int REQUIRED_SUCCESSES = 10;
+    private static final Duration PING_TIMEOUT = Duration.ofMillis(500);
 
     private static final int ATTEMPTS = 3;
     /**
@@ -106,17 +105,13 @@ final class TestFailoverStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         awaitHealthy(context);
         String from = leaseHolder(context).orElse("");
-        ApiDowntimeMeter outage =
-                new ApiDowntimeMeter(ports.network(), spec.addresses().vip(), context);
+        DowntimeMeter outage = new DowntimeMeter(this::pingVip, context);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             deleteKubeVipPod(from, context);
             awaitRecovery(outage, context);
             Optional<String> to = leaseHolder(context).filter(node -> !node.equals(from));
             if (to.isPresent()) {
-                FailoverResult measured = new FailoverResult(
-                        from,
-                        to.get(),
-                        String.format(Locale.ROOT, "%.1f", outage.downtime().toMillis() / 1e3));
+                FailoverResult measured = new FailoverResult(from, to.get(), outage.seconds());
                 context.log(measured.message());
                 ApiFailover.call(spec, ports, context, api -> {
                     api.objects().annotate(KubeVipSettingsReader.DAEMON_SET, measured.toAnnotations());
@@ -191,21 +186,19 @@ final class TestFailoverStep implements Step {
     }
 
     /** Waits until the VIP responds steadily, and long enough for an unreleased lease to expire. */
-    private void awaitRecovery(ApiDowntimeMeter outage, StepContext context)
+    private void awaitRecovery(DowntimeMeter outage, StepContext context)
             throws ProblemException, InterruptedException {
         Duration start = context.elapsed();
         Duration lease = Duration.ofSeconds(
                         EtcdTiming.of(spec, context).kubeVip().leaseSeconds())
                 .plus(TAKEOVER_DELAY);
-        int successes = 0;
-        while (successes < REQUIRED_SUCCESSES || context.elapsed().minus(start).compareTo(lease) < 0) {
-            successes = outage.poll() ? successes + 1 : 0;
+        while (!outage.respondsSteadily() || context.elapsed().minus(start).compareTo(lease) < 0) {
+            boolean responded = outage.poll();
             Duration elapsed = context.elapsed().minus(start);
             context.reportProgress(
                     (double) elapsed.toMillis() / TIMEOUT.toMillis(),
-                    successes == 0
-                            ? MessageKey.UNREACHABLE.of(spec.addresses().vip())
-                            : MessageKey.VIP_REACHABLE.of(spec.addresses().vip()));
+                    (responded ? MessageKey.VIP_REACHABLE : MessageKey.UNREACHABLE)
+                            .of(spec.addresses().vip()));
             if (elapsed.compareTo(TIMEOUT) > 0) {
                 throw Problem.blocking(
                                 ProblemCode.DRILL_VIP_SILENT,
@@ -216,6 +209,17 @@ final class TestFailoverStep implements Step {
                                         String.valueOf(TIMEOUT.toSeconds())))
                         .asException();
             }
+        }
+    }
+
+    private boolean pingVip() throws InterruptedException {
+        try {
+            return ports.network()
+                    .pingApi(spec.addresses().vip(), PING_TIMEOUT)
+                    .filter(LocalNetwork.ApiPingResult::pong)
+                    .isPresent();
+        } catch (ProblemException e) {
+            return false;
         }
     }
 

@@ -8,6 +8,7 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.node.RegistriesFile;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.replicas.ScaleCoreDnsStep;
 import dev.hearth.provision.step.StepIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class ControlPlaneSteps {
         }
         spec.nodes().forEach(node -> members.add(Edge.hard(StepIds.join(node), "members")));
         steps.add(verify(spec, members, ports));
+        steps.addAll(ScaleCoreDnsStep.steps(spec, releases.k3s().version(), ports));
         return List.copyOf(steps);
     }
 }

@@ -32,6 +32,7 @@ public final class PlatformStepIds {
 
     public static final StepId TRAEFIK_CRDS = StepId.of("cluster/traefik-definitions");
     public static final StepId TRAEFIK = StepId.of("cluster/traefik");
+    public static final StepId SPREAD_TRAEFIK = StepId.of("cluster/spread-traefik");
     public static final StepId TRAEFIK_ADDRESS = StepId.of(WellKnownStepIds.TRAEFIK_ADDRESS);
     public static final StepId ROUTES = StepId.of(WellKnownStepIds.ROUTES);
     public static final StepId HTTPS = StepId.of(WellKnownStepIds.HTTPS);

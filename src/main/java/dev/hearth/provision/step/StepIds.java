@@ -27,6 +27,8 @@ public final class StepIds {
     public static final StepId KUBECONFIG = StepId.of("desktop/kubeconfig");
     public static final StepId VERIFY = StepId.of(WellKnownStepIds.VERIFY);
 
+    public static final StepId SCALE_CORE_DNS = StepId.of("cluster/scale-coredns");
+    public static final StepId SPREAD_CORE_DNS = StepId.of("cluster/spread-coredns");
     public static final StepId SERVICE_LB = StepId.of("cluster/service-lb");
 
     public static final StepId ACCESS = StepId.of("cluster/access");

@@ -14,10 +14,12 @@ import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.replicas.SpreadReplicasStep;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -79,7 +81,7 @@ final class TraefikSteps {
                 Edge.hard(PlatformStepIds.CERTIFICATE, "certificate"));
         ApplyManifestsStep.ManifestSource workload = ApplyManifestsStep.ManifestSource.planned(
                 () -> TraefikManifests.install(spec.addresses(), spec.nodes().size(), release));
-        return List.of(
+        List<Step> steps = new ArrayList<>(List.of(
                 new ApplyManifestsStep(
                         crds,
                         upstream.toSource(files -> TraefikManifests.crdsAndRbac(files.getFirst(), files.getLast())),
@@ -93,7 +95,17 @@ final class TraefikSteps {
                         ApplyManifestsStep.ManifestSource.planned(() -> TraefikManifests.routes(platform)),
                         spec,
                         ports),
-                new VerifyHttpsStep(https, spec, platform, ports));
+                new VerifyHttpsStep(https, spec, platform, ports)));
+        if (spec.nodes().size() > 1) {
+            steps.add(new SpreadReplicasStep(
+                    PlatformStepIds.SPREAD_TRAEFIK,
+                    COMPONENT,
+                    TraefikManifests.DEPLOYMENT,
+                    List.of(Edge.hard(PlatformStepIds.TRAEFIK, "replicas"), Edge.hard(StepIds.VERIFY, "all-nodes")),
+                    spec,
+                    ports));
+        }
+        return steps;
     }
 
     private static StepInfo info(

@@ -4,14 +4,17 @@ package dev.hearth.simulator.model;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.CoreDnsManifests;
+import dev.hearth.manifest.YamlDocuments;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The workloads that k3s deploys itself: CoreDNS and local-path-provisioner. They run on the first node that accepts
- * pods, unless a stored Deployment of the same name replaces them.
+ * The workloads that k3s deploys itself: CoreDNS and local-path-provisioner. They run on the first nodes that accept
+ * pods, one replica on each, unless a stored Deployment of the same name replaces them.
  */
 final class SimulatedAddOns {
     private static final String NAMESPACE = "kube-system";
@@ -37,17 +40,44 @@ final class SimulatedAddOns {
                         addOn.ref(),
                         Map.of(
                                 "metadata", Map.of("name", addOn.name(), "namespace", NAMESPACE),
-                                "spec", Map.of("replicas", 1, "selector", Map.of("matchLabels", addOn.labels())),
-                                "status", Map.of("updatedReplicas", 1, "readyReplicas", 1))));
+                                "spec",
+                                        Map.of(
+                                                "replicas",
+                                                replicas(addOn, cluster),
+                                                "selector",
+                                                Map.of("matchLabels", addOn.labels())),
+                                "status",
+                                        Map.of(
+                                                "updatedReplicas",
+                                                replicas(addOn, cluster),
+                                                "readyReplicas",
+                                                replicas(addOn, cluster)))));
     }
 
     static Stream<LiveObject> pods(SimulatedCluster cluster, Instant now) {
-        return cluster.nodes(now).stream()
-                .filter(KubernetesNode::isReady)
-                .map(KubernetesNode::name)
-                .filter(cluster.nodeObjects()::isSchedulable)
-                .limit(1)
-                .flatMap(node -> notReplaced(cluster).map(addOn -> pod(addOn, node)));
+        return notReplaced(cluster)
+                .flatMap(addOn -> cluster.nodes(now).stream()
+                        .filter(KubernetesNode::isReady)
+                        .map(KubernetesNode::name)
+                        .filter(cluster.nodeObjects()::isSchedulable)
+                        .limit(replicas(addOn, cluster))
+                        .map(node -> pod(addOn, node)));
+    }
+
+    /** Returns CoreDNS's Service, until an applied one replaces it. */
+    static Stream<LiveObject> services(SimulatedCluster cluster) {
+        return Stream.of(CoreDnsManifests.SERVICE)
+                .filter(ref -> !cluster.objects().containsKey(ref))
+                .map(ref ->
+                        new LiveObject(ref, Map.of("metadata", Map.of("name", ref.name(), "namespace", NAMESPACE))));
+    }
+
+    private static long replicas(AddOn addOn, SimulatedCluster cluster) {
+        return Optional.ofNullable(cluster.objects().get(CoreDnsManifests.AUTOSCALER))
+                .filter(autoscaler -> addOn.ref().equals(CoreDnsManifests.DEPLOYMENT))
+                .map(autoscaler -> new LiveObject(autoscaler.ref(), YamlDocuments.mutableContent(autoscaler))
+                        .number("spec", "minReplicas"))
+                .orElse(1L);
     }
 
     private static Stream<AddOn> notReplaced(SimulatedCluster cluster) {

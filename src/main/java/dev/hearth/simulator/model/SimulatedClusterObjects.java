@@ -151,6 +151,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
                         SimulatedImageRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
             case "Node" -> cluster.nodeObjects().all(now).stream();
             case "Deployment" -> SimulatedAddOns.deployments(cluster);
+            case "Service" -> SimulatedAddOns.services(cluster);
             default -> Stream.empty();
         };
     }

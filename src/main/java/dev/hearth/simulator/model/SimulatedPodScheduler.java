@@ -1,32 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
+import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.manifest.YamlDocuments;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Places the pods of the simulated cluster: one per Deployment and StatefulSet on a schedulable node, and one kube-vip
- * pod per server.
+ * pod per server. A workload with topology spread constraints gets all its replicas, on different nodes if possible.
  */
 final class SimulatedPodScheduler {
     private static final String NAMESPACE = "kube-system";
     private static final int BUILT_IN_PODS = 3;
+    private static final Pattern REPLICAS = Pattern.compile("(?m)^  replicas: (\\d+)$");
     private static final Duration READY_TIME = Duration.ofSeconds(4);
     private final SimulatedCluster cluster;
-    private final Map<ObjectRef, Placement> placements = new LinkedHashMap<>();
+    private final Map<Replica, Placement> placements = new LinkedHashMap<>();
+
+    private record Replica(ObjectRef workload, int index) {
+        String podName() {
+            return workload.name() + "-" + index;
+        }
+    }
 
     /** The node of a workload's pod, and when it was scheduled. */
-    private record Placement(String node, Instant since) {}
+    private record Placement(String node, Instant since) {
+        boolean isReady(Instant now) {
+            return !now.isBefore(since.plus(READY_TIME));
+        }
+    }
 
     SimulatedPodScheduler(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -46,14 +63,36 @@ final class SimulatedPodScheduler {
                 .map(KubernetesNode::name)
                 .filter(cluster.nodeObjects()::isSchedulable)
                 .toList();
-        List<ObjectRef> workloads = cluster.objects().keySet().stream()
-                .filter(ref -> ref.kind().equals("Deployment") || ref.kind().equals("StatefulSet"))
+        List<Replica> replicas = cluster.objects().values().stream()
+                .filter(manifest -> Set.of("Deployment", "StatefulSet")
+                        .contains(manifest.ref().kind()))
+                .flatMap(manifest ->
+                        IntStream.range(0, podCount(manifest)).mapToObj(index -> new Replica(manifest.ref(), index)))
                 .toList();
-        placements.keySet().retainAll(workloads);
+        placements.keySet().retainAll(replicas);
         if (!nodes.isEmpty()) {
-            workloads.forEach(
-                    workload -> placements.computeIfAbsent(workload, pod -> new Placement(leastLoaded(nodes), now)));
+            replicas.forEach(replica -> placements.computeIfAbsent(
+                    replica, pod -> new Placement(leastLoaded(withoutSibling(replica, nodes)), now)));
         }
+    }
+
+    /** Searches the YAML instead of parsing it, because this runs on every tick. */
+    private static int podCount(KubernetesManifest workload) {
+        Matcher replicas = REPLICAS.matcher(workload.yaml());
+        return workload.yaml().contains("topologySpreadConstraints") && replicas.find()
+                ? Math.max(1, Integer.parseInt(replicas.group(1)))
+                : 1;
+    }
+
+    /** Returns the nodes that run no other replica of the workload, or all nodes if there are none. */
+    private List<String> withoutSibling(Replica replica, List<String> nodes) {
+        List<String> free = new ArrayList<>(nodes);
+        placements.forEach((other, placement) -> {
+            if (other.workload().equals(replica.workload())) {
+                free.remove(placement.node());
+            }
+        });
+        return free.isEmpty() ? nodes : free;
     }
 
     /**
@@ -71,16 +110,16 @@ final class SimulatedPodScheduler {
 
     /** Returns the node of a workload's pod, or empty if it is not scheduled. */
     Optional<SimulatedNode> findNode(ObjectRef workload) {
-        return Optional.ofNullable(placements.get(workload))
+        return Optional.ofNullable(placements.get(new Replica(workload, 0)))
                 .map(Placement::node)
                 .flatMap(cluster::findMember);
     }
 
     /** Returns when a workload's pod was started, or empty if it is not ready. */
     Optional<Instant> readySince(ObjectRef workload, Instant now) {
-        return Optional.ofNullable(placements.get(workload))
-                .map(Placement::since)
-                .filter(since -> !now.isBefore(since.plus(READY_TIME)));
+        return Optional.ofNullable(placements.get(new Replica(workload, 0)))
+                .filter(placement -> placement.isReady(now))
+                .map(Placement::since);
     }
 
     List<LiveObject> all(Instant now) {
@@ -104,7 +143,8 @@ final class SimulatedPodScheduler {
     }
 
     /** Returns a workload's pod, including its volumes that refer to PersistentVolumeClaims. */
-    private LiveObject pod(ObjectRef workload, Placement placement, Instant now) {
+    private LiveObject pod(Replica replica, Placement placement, Instant now) {
+        ObjectRef workload = replica.workload();
         Optional<LiveObject> applied = Optional.ofNullable(cluster.objects().get(workload))
                 .map(found -> new LiveObject(workload, YamlDocuments.mutableContent(found)));
         List<Map<String, Object>> claims = applied.stream()
@@ -113,22 +153,22 @@ final class SimulatedPodScheduler {
                 .filter(volume -> volume.containsKey("persistentVolumeClaim"))
                 .toList();
         return pod(
-                workload.name() + "-0",
+                replica.podName(),
                 placement,
                 "ReplicaSet",
                 workload.namespace(),
                 applied.map(found -> found.stringMap("spec", "selector", "matchLabels"))
                         .orElse(Map.of()),
                 claims,
-                readySince(workload, now).isPresent());
+                placement.isReady(now));
     }
 
     void delete(ObjectRef pod, Instant now) {
         cluster.objectStore().delete(pod);
         placements
                 .keySet()
-                .removeIf(workload -> workload.namespace().equals(pod.namespace())
-                        && pod.name().equals(workload.name() + "-0"));
+                .removeIf(replica -> replica.workload().namespace().equals(pod.namespace())
+                        && pod.name().equals(replica.podName()));
         Optional.of(pod.name())
                 .filter(name -> name.startsWith(SimulatedKubeVip.DAEMON_SET + "-"))
                 .map(name -> name.substring(SimulatedKubeVip.DAEMON_SET.length() + 1))

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * Checks cluster DNS by running {@code getent} in one existing pod per node. The lookup takes the same path as an
  * application's: the pod's resolver, the kube-dns Service, the pod network and CoreDNS.
  */
-final class PodDnsProbe {
+public final class PodDnsProbe {
     /** The namespaces of the pods that can run the lookup, in order of preference. */
     private static final List<String> NAMESPACES = List.of("argocd", "traefik", "kube-system");
 
@@ -55,7 +55,7 @@ final class PodDnsProbe {
     }
 
     /** Finds the pods that can run the lookup. */
-    static PodDnsProbe prepare(ClusterSnapshot cluster) throws ProblemException, InterruptedException {
+    public static PodDnsProbe prepare(ClusterSnapshot cluster) throws ProblemException, InterruptedException {
         List<PodState> clients = new ArrayList<>();
         for (String namespace : NAMESPACES) {
             cluster.listActivePods(namespace, "").stream()
@@ -78,6 +78,20 @@ final class PodDnsProbe {
     boolean isWaitingForPod() {
         return clients.stream().noneMatch(PodState::isReady)
                 && clients.stream().anyMatch(pod -> WorkloadHealth.isNew(pod.object(), cluster.now()));
+    }
+
+    /** Returns a node on which a pod can run the lookup. */
+    public Optional<String> findClientNode() {
+        return clients.stream().filter(PodState::isReady).map(PodState::node).findFirst();
+    }
+
+    /** Runs one lookup on a node and returns whether it succeeded. */
+    public boolean resolvesOn(String node) throws InterruptedException {
+        List<PodState> pods = clients.stream()
+                .filter(pod -> pod.isReady() && pod.node().equals(node))
+                .toList();
+        return !pods.isEmpty()
+                && lookUp(pods).result().filter(CommandResult::isSuccess).isPresent();
     }
 
     NodeCoverage run() throws InterruptedException {

@@ -9,13 +9,15 @@ import dev.hearth.engine.state.RunEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of a cluster's last failover test.
  *
  * @param seconds how long the API server was unreachable
+ * @param downtimes the other measurements of the same test
  */
-record LastFailoverTest(Instant at, String seconds) {
+record LastFailoverTest(Instant at, String seconds, List<StepFact.Downtime> downtimes) {
     private static final StepId FAILOVER = StepId.of(WellKnownStepIds.FAILOVER);
 
     /**
@@ -31,6 +33,18 @@ record LastFailoverTest(Instant at, String seconds) {
                 .flatMap(entry -> ((RunEvent.StepDone) entry.event())
                         .evidence()
                         .find(StepFact.Failover.class)
-                        .map(failover -> new LastFailoverTest(entry.at(), failover.seconds())));
+                        .map(failover -> new LastFailoverTest(
+                                entry.at(),
+                                failover.seconds(),
+                                findDowntimes(entries.subList(entries.lastIndexOf(entry), entries.size())))));
+    }
+
+    private static List<StepFact.Downtime> findDowntimes(List<JournalEntry> later) {
+        return later.stream()
+                .map(JournalEntry::event)
+                .flatMap(event -> event instanceof RunEvent.StepDone done
+                        ? done.evidence().find(StepFact.Downtime.class).stream()
+                        : Stream.empty())
+                .toList();
     }
 }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -195,8 +196,18 @@ public final class SummaryViewModel implements PageModel {
                 .map(state -> state.value()
                         .flatMap(last -> last)
                         .map(last -> texts.get(
-                                "done.dies.drilled",
-                                Map.of("age", RelativeTime.format(last.at(), now(), texts), "seconds", last.seconds())))
+                                        "done.dies.drilled",
+                                        Map.of(
+                                                "age",
+                                                RelativeTime.format(last.at(), now(), texts),
+                                                "seconds",
+                                                last.seconds()))
+                                + last.downtimes().stream()
+                                        .map(downtime -> " "
+                                                + texts.get(
+                                                        "done.dies.drilled." + downtime.service(),
+                                                        Map.of("seconds", downtime.seconds())))
+                                        .collect(Collectors.joining()))
                         .orElseGet(() -> texts.get("done.dies.drill")));
     }
 
