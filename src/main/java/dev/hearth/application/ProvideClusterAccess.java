@@ -82,6 +82,20 @@ public class ProvideClusterAccess {
         return "https://" + platform.host(TraefikManifests.HOST) + "/dashboard/";
     }
 
+    /** Returns the password of the Traefik dashboard's user {@code admin}, if it is stored on this workstation. */
+    public Optional<Secret> dashboardPassword(String cluster) throws ProblemException {
+        return PasswordFile.ofTraefik(clusters.folder(cluster)).read();
+    }
+
+    public Path dashboardPasswordFile(String cluster) throws ProblemException {
+        return PasswordFile.ofTraefik(clusters.folder(cluster)).path();
+    }
+
+    /** Deletes the local copy of the Traefik dashboard's password. The cluster and the recovery kit keep theirs. */
+    public void deleteDashboardPassword(String cluster) throws ProblemException {
+        PasswordFile.ofTraefik(clusters.folder(cluster)).delete();
+    }
+
     /** Returns the host names that must resolve to the ingress IP. */
     public List<String> publishedHosts(PlatformSpec platform) {
         return List.copyOf(CertManagerManifests.publishedHosts(platform));

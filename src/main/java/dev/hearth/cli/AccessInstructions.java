@@ -29,6 +29,15 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
                         "cli.reach.password",
                         Map.of("file", access.adminPasswordFile(name).toString()));
             }
+            if (access.dashboardPassword(name).isPresent()) {
+                terminal.printMessage(
+                        "cli.reach.traefik",
+                        Map.of(
+                                "url",
+                                access.traefikDashboardUrl(platform),
+                                "file",
+                                access.dashboardPasswordFile(name).toString()));
+            }
             String address = spec.addresses().traefik().toString();
             terminal.printMessage(
                     "done.names",

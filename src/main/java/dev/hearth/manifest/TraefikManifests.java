@@ -62,15 +62,17 @@ public final class TraefikManifests {
     /**
      * Returns the default TLSStore, the middlewares, the dashboard route and the routes to the plan's devices outside
      * the cluster.
+     *
+     * @param dashboardLogin whether the dashboard requires the {@link TraefikDashboardLogin}
      */
-    public static List<KubernetesManifest> routes(PlatformSpec spec) {
+    public static List<KubernetesManifest> routes(PlatformSpec spec, boolean dashboardLogin) {
         List<KubernetesManifest> manifests = new ArrayList<>();
         manifests.add(CustomResources.create(
                 new ObjectRef(TraefikRoutes.API, "TLSStore", NAMESPACE, "default"),
                 CustomResources.orderedMap(
                         "defaultCertificate", CustomResources.orderedMap("secretName", CERTIFICATE.name()))));
         manifests.addAll(TraefikRoutes.middlewares(NAMESPACE, spec.certificates()));
-        manifests.add(TraefikRoutes.dashboard(spec.host(HOST)));
+        manifests.add(TraefikRoutes.dashboard(spec.host(HOST), dashboardLogin));
         spec.services()
                 .forEach(service -> manifests.addAll(ExternalServiceManifests.of(service, spec.host(service.name()))));
         return List.copyOf(manifests);

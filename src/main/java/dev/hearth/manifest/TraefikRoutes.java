@@ -17,7 +17,11 @@ public final class TraefikRoutes {
 
     static final String API = "traefik.io/v1alpha1";
 
-    /** The RFC 1918 ranges, and the shared address space of RFC 6598, which overlay networks such as Tailscale use. */
+    /**
+     * The RFC 1918 ranges, and the shared address space of RFC 6598, which overlay networks such as Tailscale use. They
+     * include the pod network, which is the source of requests from VPN gateways and monitors that run in the cluster,
+     * and from the nodes themselves.
+     */
     private static final List<String> PRIVATE_RANGES =
             List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10");
     /** Half a year in seconds. HSTS preload is not used because it cannot be undone. */
@@ -26,8 +30,14 @@ public final class TraefikRoutes {
     private TraefikRoutes() {}
 
     public static List<KubernetesManifest> middlewares(String namespace, CertificateSource certificates) {
+        // Applications such as Nextcloud and Home Assistant embed their own pages, which frameDeny would forbid.
         Map<String, Object> headers = CustomResources.orderedMap(
-                "contentTypeNosniff", true, "frameDeny", true, "referrerPolicy", "strict-origin-when-cross-origin");
+                "contentTypeNosniff",
+                true,
+                "customFrameOptionsValue",
+                "SAMEORIGIN",
+                "referrerPolicy",
+                "strict-origin-when-cross-origin");
         if (certificates instanceof CertificateSource.Acme) {
             // HSTS is set only for ACME certificates. A browser may not trust a private CA, and HSTS would prevent the
             // user from bypassing the certificate warning.
@@ -59,12 +69,7 @@ public final class TraefikRoutes {
      */
     public static KubernetesManifest route(
             String namespace, String name, String host, List<Map<String, Object>> services) {
-        return CustomResources.create(
-                new ObjectRef(API, "IngressRoute", namespace, name),
-                CustomResources.orderedMap(
-                        "entryPoints", List.of("websecure"),
-                        "routes", List.of(rule("Host(`" + host + "`)", null, services)),
-                        "tls", Map.of()));
+        return route(new ObjectRef(API, "IngressRoute", namespace, name), rule("Host(`" + host + "`)", null, services));
     }
 
     /**
@@ -83,12 +88,25 @@ public final class TraefikRoutes {
         return rule;
     }
 
-    static KubernetesManifest dashboard(String host) {
-        return route(
-                TraefikManifests.NAMESPACE,
-                "dashboard",
-                host,
+    /** Returns the dashboard's route. The login comes after the chain, so that a 401 has the security headers too. */
+    static KubernetesManifest dashboard(String host, boolean login) {
+        Map<String, Object> rule = rule(
+                "Host(`" + host + "`)",
+                null,
                 List.of(CustomResources.orderedMap("kind", "TraefikService", "name", "api@internal")));
+        if (login) {
+            rule.put(
+                    "middlewares",
+                    List.of(Map.of("name", CHAIN), Map.of("name", TraefikDashboardLogin.MIDDLEWARE.name())));
+        }
+        return route(TraefikDashboardLogin.ROUTE, rule);
+    }
+
+    private static KubernetesManifest route(ObjectRef ref, Map<String, Object> rule) {
+        return CustomResources.create(
+                ref,
+                CustomResources.orderedMap(
+                        "entryPoints", List.of("websecure"), "routes", List.of(rule), "tls", Map.of()));
     }
 
     private static KubernetesManifest middleware(String namespace, String name, Map<String, Object> spec) {

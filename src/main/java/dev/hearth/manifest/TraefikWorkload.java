@@ -110,6 +110,9 @@ final class TraefikWorkload {
                         "--entrypoints.web.http.redirections.entrypoint.permanent=true",
                         "--entrypoints.websecure.address=:" + WEBSECURE_PORT,
                         "--entrypoints.websecure.http.tls=true",
+                        // The timeout covers the whole request body, so the default of 60 s cuts large uploads. It
+                        // stays finite so that abandoned connections are closed eventually.
+                        "--entrypoints.websecure.transport.respondingtimeouts.readtimeout=12h",
                         "--entrypoints.traefik.address=:" + ADMIN_PORT,
                         "--api.dashboard=true",
                         "--ping=true",

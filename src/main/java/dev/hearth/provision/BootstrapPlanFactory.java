@@ -139,6 +139,9 @@ public final class BootstrapPlanFactory {
         steps.replaceAll(step -> step.info().id().equals(StepIds.DETECT_CLUSTER)
                 ? RecoverySteps.withKitPrecheck(step, spec, platform, ports, storage)
                 : step);
+        if (!requireExisting) {
+            steps = new ArrayList<>(ArgoCdSteps.withWriteAccessCheck(steps, spec, platform, services));
+        }
         steps.add(new DownloadManifestsStep(releases, platform.highAvailability(), ports));
         steps.addAll(imagePullSteps(
                 spec,

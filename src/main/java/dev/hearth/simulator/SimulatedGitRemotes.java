@@ -58,6 +58,11 @@ final class SimulatedGitRemotes implements GitRemoteFactory {
         }
 
         @Override
+        public void checkWriteAccess() throws ProblemException, InterruptedException {
+            connect();
+        }
+
+        @Override
         public SortedMap<String, String> initialFiles() {
             return world.withLock(now -> world.cluster().git().initialFiles());
         }

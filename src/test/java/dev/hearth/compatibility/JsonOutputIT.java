@@ -111,10 +111,22 @@ class JsonOutputIT {
             assertNotNull(content, path);
             if (path.endsWith(".yaml") && !path.contains("/sealedsecret-")) {
                 assertTrue(
-                        ReleasedJsonComparison.matches(yaml.readTree(file.getValue()), yaml.readTree(content)),
+                        ReleasedJsonComparison.matches(
+                                yaml.readTree(withIntendedChanges(path, file.getValue())), yaml.readTree(content)),
                         path + " differs:\n" + content);
             }
         }
+    }
+
+    /** Returns a released manifest with the changes that a new cluster gets on purpose. */
+    private static String withIntendedChanges(String path, String released) {
+        String tls = "        - \"--entrypoints.websecure.http.tls=true\"\n";
+        String chain = "    - name: \"private\"\n";
+        String updated = released.replace("frameDeny: true", "customFrameOptionsValue: SAMEORIGIN")
+                .replace(tls, tls + "        - --entrypoints.websecure.transport.respondingtimeouts.readtimeout=12h\n");
+        return path.endsWith("ingressroute-traefik-dashboard.yaml")
+                ? updated.replace(chain, chain + "    - name: dashboard-login\n")
+                : updated;
     }
 
     private static void assertReleasedOutput(String scenario, SimulatedCli cli) throws IOException {

@@ -9,8 +9,10 @@ import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.manifest.CoreDnsManifests;
 import dev.hearth.port.GitRemote;
 import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -99,6 +101,12 @@ final class ReleasedCliScenarios {
                         installed.kubeVip(),
                         installed.components()));
         cli.capture("upgrade-dry-run", 2, "upgrade $PLAN --dry-run");
+        // The released output lists the pods on node3 while CoreDNS had a single replica.
+        SimulatedWorld world = cli.simulator.homelab().world();
+        world.withLock(now -> {
+            world.cluster().objectStore().delete(CoreDnsManifests.AUTOSCALER);
+            return now;
+        });
         cli.capture("remove-node-unconfirmed", 3, "remove-node $PLAN node3 --accept-quorum");
         cli.capture("remove-node", 0, "remove-node $PLAN node3 --confirm node3 --accept-quorum");
         cli.capture("uninstall", 0, "uninstall $PLAN --confirm home");

@@ -3,8 +3,11 @@ package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.cluster.WellKnownStepIds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,20 +23,36 @@ class CompatibilityLabTest {
     private static final String OLDEST_SUPPORTED_COMMIT = "df0b651f7bb1b6c9a632f8d68dca7be28e11d5e0";
 
     @Test
-    void clusterBuiltByOldestVersionIsHealthyAndNeedsNoChanges(@TempDir Path directory) throws IOException {
+    void clusterBuiltByOldestVersionIsHealthyAndGetsOnlyIntendedChanges(@TempDir Path directory) throws IOException {
         Lab.requireOffline("its Git host");
         HearthCli current = FullPlatformFixture.prepare(directory, 3);
         HearthCli oldest = current.atCommit(OLDEST_SUPPORTED_COMMIT);
         oldest.run("apply").assertSuccess().report("build with the oldest version");
         FullPlatformFixture.assertWorking(oldest);
         oldest.kubectl().awaitPodsReady();
-        String gitHead = SimulatedInternet.gitHead();
 
         current.run("status").assertHealthy();
-        current.run("apply").assertNoChanges().report("apply with the current version");
+        CommandResult update = current.run("apply").assertSuccess();
+        update.report("apply with the current version");
+        Set<String> changed = new HashSet<>(update.changedSteps());
+        // Whether a replica has to move depends on the scheduler.
+        changed.removeAll(Set.of("cluster/spread-coredns", "cluster/spread-traefik"));
+        // Traefik gets a longer read timeout, and the routes of Traefik and Argo CD get SAMEORIGIN.
+        assertEquals(
+                Set.of("cluster/scale-coredns", "cluster/traefik", "cluster/routes", WellKnownStepIds.ARGO_CD_UI),
+                changed,
+                update.output());
+        assertEquals(
+                "",
+                current.kubectl().run("-n", "traefik", "get", "middleware", "dashboard-login", "--ignore-not-found"),
+                "an existing dashboard gets no login unless the user opts in");
+        current.kubectl().awaitApplicationsSynced();
+        String gitHead = SimulatedInternet.gitHead();
+
+        current.run("apply").assertNoChanges();
         current.run("status", "--steps").assertHealthy();
 
-        assertEquals(gitHead, SimulatedInternet.gitHead(), "no commit may be pushed to the repository");
+        assertEquals(gitHead, SimulatedInternet.gitHead(), "a second apply may push no commit");
         FullPlatformFixture.assertWorking(current);
     }
 }

@@ -4,8 +4,10 @@ package dev.hearth.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Writes the plan for a cluster with every component, from k3s to Argo CD, and checks the result.
@@ -73,7 +75,17 @@ final class FullPlatformFixture {
                 : Files.write(
                         hearth.directory().resolve("private-ca.crt"),
                         hearth.kubectl().secretValue("traefik", "wildcard-tls", "ca.crt"));
-        assertEquals("200", httpStatus("traefik", "/dashboard/", trustedRoot));
+        boolean hasLogin = !hearth.kubectl()
+                .run("-n", "traefik", "get", "secret", "dashboard-login", "--ignore-not-found", "-o", "name")
+                .isBlank();
+        assertEquals(hasLogin ? "401" : "200", httpStatus("traefik", "/dashboard/", trustedRoot));
+        if (hasLogin) {
+            String password = new String(
+                    hearth.kubectl().secretValue("traefik", "dashboard-login", "password"), StandardCharsets.UTF_8);
+            Path login = Files.writeString(
+                    hearth.directory().resolve("dashboard.curlrc"), "user = \"admin:" + password + "\"\n");
+            assertEquals("200", httpStatus("traefik", "/dashboard/", trustedRoot, "--config", login.toString()));
+        }
         assertEquals("200", httpStatus("argocd", "/", trustedRoot));
         if (Lab.isOffline()) {
             hearth.kubectl().awaitApplicationsSynced();
@@ -84,20 +96,23 @@ final class FullPlatformFixture {
      * Requests a path from a subdomain through the ingress IP. Fails unless the certificate chains to
      * {@code trustedRoot}.
      */
-    static String httpStatus(String subdomain, String path, Path trustedRoot) {
+    static String httpStatus(String subdomain, String path, Path trustedRoot, String... curlOptions) {
         String host = subdomain + "." + DOMAIN;
-        return Lab.run(
-                "exec",
-                "curl",
-                "-sS",
-                "--cacert",
-                trustedRoot.toString(),
-                "--resolve",
-                host + ":443:" + Lab.INGRESS_IP,
-                "-o",
-                "/dev/null",
-                "-w",
-                "%{http_code}",
-                "https://" + host + path);
+        return Lab.run(Lab.concat(
+                        List.of(
+                                "exec",
+                                "curl",
+                                "-sS",
+                                "--cacert",
+                                trustedRoot.toString(),
+                                "--resolve",
+                                host + ":443:" + Lab.INGRESS_IP,
+                                "-o",
+                                "/dev/null",
+                                "-w",
+                                "%{http_code}",
+                                "https://" + host + path),
+                        curlOptions)
+                .toArray(String[]::new));
     }
 }

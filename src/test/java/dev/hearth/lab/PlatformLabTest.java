@@ -80,7 +80,7 @@ class PlatformLabTest {
                             "status to report a degraded cluster",
                             () -> hearth.run("status").exitCode() == 1));
             hearth.run("status").assertOutputContains("\"certificate-ends\":");
-            assertEquals("200", dashboardStatus(), "the old certificate must still be served");
+            assertEquals("401", dashboardStatus(), "the old certificate must still be served");
             CommandResult refused = hearth.run("apply");
             assertEquals(List.of("dns-credential-forbidden"), refused.failureCodes(), refused.output());
         } finally {
@@ -89,7 +89,7 @@ class PlatformLabTest {
         hearth.run("apply").assertSuccess().report("renew the certificate");
         Instant expiry = Instant.parse(wildcardCertificate("{.status.notAfter}"));
         assertTrue(expiry.isAfter(Instant.now().plus(Duration.ofDays(89))), () -> wildcardCertificate("{.status}"));
-        assertEquals("200", dashboardStatus());
+        assertEquals("401", dashboardStatus());
     }
 
     @Test

@@ -44,7 +44,7 @@ class PlatformManifestsTest {
         List<KubernetesManifest> all =
                 new ArrayList<>(MetalLbManifests.pools(plan("192.168.5.201-192.168.5.220", "192.168.5.210")));
         all.add(MetalLbManifests.webhookTestObject());
-        all.addAll(TraefikManifests.routes(platform(ACME, SERVICES)));
+        all.addAll(TraefikManifests.routes(platform(ACME, SERVICES), true));
         all.addAll(TraefikRoutes.middlewares("argocd", new CertificateSource.PrivateCa()));
         List<String> violations = new ArrayList<>();
         int checked = 0;
@@ -145,7 +145,7 @@ class PlatformManifestsTest {
 
     @Test
     void routesExternalServicesWithTlsOnlyWhenConfigured() {
-        List<KubernetesManifest> routes = TraefikManifests.routes(platform(ACME, SERVICES));
+        List<KubernetesManifest> routes = TraefikManifests.routes(platform(ACME, SERVICES), true);
         assertEquals(
                 List.of("outside-nas"),
                 routes.stream()

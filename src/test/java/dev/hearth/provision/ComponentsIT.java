@@ -13,7 +13,13 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.execution.Engine;
 import dev.hearth.engine.execution.InMemoryJournal;
 import dev.hearth.engine.plan.Edge;
@@ -27,13 +33,18 @@ import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.GitRemote;
+import dev.hearth.port.GitRemoteFactory;
+import dev.hearth.provision.argocd.PasswordFile;
 import dev.hearth.provision.component.Component;
+import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
+import dev.hearth.provision.recovery.OpenedRecoveryKit;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fixture.ForwardingGitRemote;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +54,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
@@ -163,6 +175,68 @@ class ComponentsIT {
             assertTrue(files.containsKey("apps/manifests/whoami.yaml"));
             assertTrue(files.get("apps/whoami/deployment-whoami-whoami.yaml").contains("whoami:v1.11.0"));
         }
+    }
+
+    @Test
+    void sealsDashboardPasswordInGitAndSavesItLocallyAndInKit() throws Exception {
+        apply(plan(Components.ALL, SimulatorFixtures.RELEASES));
+
+        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder);
+        PlatformSpec platform = Objects.requireNonNull(spec.platform());
+        Secret password = PasswordFile.ofTraefik(services.recoveryStorage().folder())
+                .read()
+                .orElseThrow();
+        assertEquals(
+                Optional.of(password),
+                OpenedRecoveryKit.open(
+                                Path.of(platform.recovery().file()),
+                                SecretRef.recoveryPassphrase(),
+                                services.recoveryStorage())
+                        .orElseThrow()
+                        .file(OpenedRecoveryKit.DASHBOARD_PASSWORD));
+        try (GitRemote git = homelab.git().open(platform.git(), folder)) {
+            Map<String, String> files = git.files("main");
+            assertTrue(
+                    files.containsKey("apps/traefik/sealedsecret-traefik-dashboard-login.yaml"),
+                    files.keySet()::toString);
+            assertTrue(files.values().stream().noneMatch(content -> content.contains(password.revealText())));
+        }
+    }
+
+    @Test
+    void installsNothingIfRepositoryIsReadOnly() throws Exception {
+        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder);
+        GitRemoteFactory readOnly =
+                (target, clusterFolder) -> new ForwardingGitRemote(homelab.git().open(target, clusterFolder)) {
+                    @Override
+                    public void checkWriteAccess() throws ProblemException {
+                        throw Problem.blocking(
+                                        ProblemCode.GIT_READ_ONLY,
+                                        Map.of("url", "git@git.home:home.git", "branch", "-"))
+                                .asException();
+                    }
+                };
+        List<RunEvent> events = new CopyOnWriteArrayList<>();
+
+        new Engine(homelab.clock(), RunLimits.defaults())
+                .start(
+                        BootstrapPlanFactory.plan(
+                                spec,
+                                SimulatorFixtures.RELEASES,
+                                ports(),
+                                new DnsGitAndRecoveryPorts(services.dnsTests(), readOnly, services.recoveryStorage())),
+                        RunEvent.Mode.APPLY,
+                        new InMemoryJournal(),
+                        entry -> events.add(entry.event()),
+                        line -> {})
+                .await();
+
+        assertTrue(events.stream()
+                .anyMatch(event -> event instanceof RunEvent.StepFailed failed
+                        && failed.problem().code() == ProblemCode.GIT_READ_ONLY));
+        assertFalse(events.stream()
+                .anyMatch(event -> event instanceof RunEvent.StepDone done
+                        && done.step().value().matches(".*/(upload-k3s|config|install)")));
     }
 
     @Test

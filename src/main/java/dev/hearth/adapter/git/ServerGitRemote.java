@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.lib.ObjectId;
@@ -137,14 +139,25 @@ final class ServerGitRemote implements GitRemote {
                     false,
                     null,
                     Optional.ofNullable(head).orElse(ObjectId.zeroId()));
-            transport.push(NullProgressMonitor.INSTANCE, List.of(update));
-            checkPushResult(update, branch);
+            String remoteOutput = transport
+                    .push(NullProgressMonitor.INSTANCE, List.of(update))
+                    .getMessages();
+            checkPushResult(update, branch, remoteOutput);
             return target.name();
         });
     }
 
-    private void checkPushResult(RemoteRefUpdate update, String branch) throws ProblemException {
-        String message = update.getMessage() == null ? update.getStatus().name() : update.getMessage();
+    /** The status says only that a hook declined the push. The reason is in the server's output, which is appended. */
+    private void checkPushResult(RemoteRefUpdate update, String branch, String remoteOutput) throws ProblemException {
+        String message = Objects.requireNonNullElse(
+                        update.getMessage(), update.getStatus().name())
+                + remoteOutput
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .map(line -> "\nremote: "
+                                + line.replaceAll("\\e\\[[0-9;]*[A-Za-z]|\\p{Cntrl}", "")
+                                        .strip())
+                        .collect(Collectors.joining());
         switch (update.getStatus()) {
             case OK, UP_TO_DATE -> {}
             case REJECTED_NONFASTFORWARD, REJECTED_REMOTE_CHANGED ->

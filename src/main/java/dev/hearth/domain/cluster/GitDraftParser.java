@@ -52,8 +52,14 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
                 "ssh-url",
                 text -> Optional.of(text)
                         .filter(value -> GitTarget.isScpStyle(value)
-                                || SSH.matcher(value).matches()));
+                                || SSH.matcher(value).matches())
+                        .map(GitDraftParser::withUser));
         return url.flatMap(location -> parseBranch().map(name -> new GitTarget.Ssh(location, name, key.orElse(null))));
+    }
+
+    /** Adds the user that Hearth assumes to an ssh:// URL without one. Argo CD does not assume it. */
+    private static String withUser(String url) {
+        return url.replaceFirst("^ssh://(?=[^@/]+/)", "ssh://git@");
     }
 
     private Optional<GitTarget> parseHttps() {

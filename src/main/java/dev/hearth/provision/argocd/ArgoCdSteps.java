@@ -93,6 +93,14 @@ public final class ArgoCdSteps {
         return steps;
     }
 
+    /** Returns the control-plane steps with a test of write access to the repository before anything is installed. */
+    public static List<Step> withWriteAccessCheck(
+            List<Step> steps, ClusterSpec spec, PlatformSpec platform, DnsGitAndRecoveryPorts services) {
+        PlannedGitRepository repository = new PlannedGitRepository(
+                platform.git(), services.git(), services.recoveryStorage().folder());
+        return repository.isReadableByCluster() ? CheckGitWriteAccessStep.addTo(steps, repository, spec) : steps;
+    }
+
     /** Returns the repository through which plan changes reach the objects that Argo CD manages. */
     public static GitOpsRepository gitOpsRepository(
             ClusterSpec spec, PlatformSpec platform, DnsGitAndRecoveryPorts services) {

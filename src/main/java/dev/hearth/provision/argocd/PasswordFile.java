@@ -23,6 +23,11 @@ public record PasswordFile(Path path) {
         return new PasswordFile(folder.resolve("argocd-admin-password"));
     }
 
+    /** Returns the file for the password of the Traefik dashboard. */
+    public static PasswordFile ofTraefik(Path folder) {
+        return new PasswordFile(folder.resolve("traefik-dashboard-password"));
+    }
+
     /** Returns the password, or empty if it is no longer stored. */
     public Optional<Secret> read() throws ProblemException {
         try {

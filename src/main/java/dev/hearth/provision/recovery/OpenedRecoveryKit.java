@@ -41,6 +41,9 @@ public final class OpenedRecoveryKit {
      */
     public static final String CERTIFICATE = "certificate.yaml";
 
+    /** File with the password of the Traefik dashboard, if it has a login. */
+    public static final String DASHBOARD_PASSWORD = "traefik-dashboard-password";
+
     public static final String TOKEN = "server-token";
     public static final String PLAN = RecoveryKitStore.PLAN_FILE;
     public static final String INSTRUCTIONS = "README.txt";

@@ -11,6 +11,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.manifest.TraefikDashboardLogin;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.KubernetesApi;
@@ -87,6 +88,15 @@ final class RecoveryKitContents {
                         .equals(found.stringMap("metadata", "annotations").get(CertManagerManifests.ISSUER_NAME)))
                 .stream()
                 .toList();
+    }
+
+    /** Returns the kit's file with the password of the Traefik dashboard, or no file if it has no login. */
+    static Map<String, Secret> dashboardPassword(KubernetesApi api) throws ProblemException, InterruptedException {
+        return api.objects()
+                .get(TraefikDashboardLogin.SECRET)
+                .flatMap(TraefikDashboardLogin::passwordOf)
+                .map(password -> Map.of(OpenedRecoveryKit.DASHBOARD_PASSWORD, password))
+                .orElse(Map.of());
     }
 
     /** Returns what a new cluster needs of a Secret, without the fields that the old API server added. */

@@ -67,6 +67,7 @@ public final class RecoverySteps {
             ClusterSpec spec, PlatformSpec platform, List<StepId> after, StepPorts ports, RecoveryStorage storage) {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(PlatformStepIds.RECOVERY_KIT, "one-kit")));
         after.forEach(step -> edges.add(Edge.hard(step, "accounts")));
+        edges.add(Edge.ordering(PlatformStepIds.DASHBOARD_LOGIN, "dashboard-password"));
         return new WriteRecoveryKitStep(
                 info(PlatformStepIds.RECOVERY_KIT_COMPLETE, platform, edges),
                 true,

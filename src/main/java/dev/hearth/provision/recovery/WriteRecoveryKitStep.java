@@ -105,7 +105,11 @@ final class WriteRecoveryKitStep implements Step {
         List<LiveObject> issuers = complete ? RecoveryKitContents.issuerSecrets(api) : List.of();
         boolean hasCertificate =
                 complete && !RecoveryKitContents.acmeCertificate(api).isEmpty();
-        Optional<String> cacheKey = verificationKey(hasCertificate, secrets, issuers, supportingFiles(context));
+        Map<String, Secret> expectedFiles = new TreeMap<>(supportingFiles(context));
+        if (complete) {
+            expectedFiles.putAll(RecoveryKitContents.dashboardPassword(api));
+        }
+        Optional<String> cacheKey = verificationKey(hasCertificate, secrets, issuers, expectedFiles);
         if (cacheKey.filter(storage.verifications()::contains).isPresent()) {
             return satisfied(MessageKey.KIT_KEYS_UNCHANGED.of(secrets.size()));
         }
@@ -125,7 +129,7 @@ final class WriteRecoveryKitStep implements Step {
         if (covered < clusterKeys.size()) {
             stale.add(MessageKey.KIT_KEY_COVERAGE.of(covered, clusterKeys.size()));
         }
-        supportingFiles(context).forEach((name, expected) -> {
+        expectedFiles.forEach((name, expected) -> {
             if (kit.file(name)
                     .filter(content -> isCurrent(name, content, expected))
                     .isEmpty()) {
@@ -204,6 +208,7 @@ final class WriteRecoveryKitStep implements Step {
             rejectForeignKit(previous.get(), previous.get().sealingKeys(), SealingKeyParser.parse(secrets), context);
         }
         Map<String, Secret> files = new TreeMap<>(supportingFiles(context));
+        files.putAll(RecoveryKitContents.dashboardPassword(api));
         for (Map.Entry<String, List<LiveObject>> each : clusterSecrets.entrySet()) {
             List<KubernetesManifest> objects = new ArrayList<>(each.getValue().stream()
                     .map(RecoveryKitContents::toPortableManifest)

@@ -34,12 +34,14 @@ public final class PlatformStepIds {
     public static final StepId TRAEFIK = StepId.of("cluster/traefik");
     public static final StepId SPREAD_TRAEFIK = StepId.of("cluster/spread-traefik");
     public static final StepId TRAEFIK_ADDRESS = StepId.of(WellKnownStepIds.TRAEFIK_ADDRESS);
+    public static final StepId DASHBOARD_LOGIN = StepId.of("cluster/dashboard-login");
     public static final StepId ROUTES = StepId.of(WellKnownStepIds.ROUTES);
     public static final StepId HTTPS = StepId.of(WellKnownStepIds.HTTPS);
 
     public static final StepId ARGO_CD = StepId.of("cluster/argo-cd");
     public static final StepId ARGO_CD_UI = StepId.of(WellKnownStepIds.ARGO_CD_UI);
     public static final StepId ADMIN_PASSWORD = StepId.of("cluster/admin-password");
+    public static final StepId GIT_WRITE_ACCESS = StepId.of("desktop/git-write-access");
     public static final StepId REPOSITORY = StepId.of(WellKnownStepIds.REPOSITORY);
     public static final StepId REPOSITORY_CREDENTIAL = StepId.of("cluster/repository-credential");
     public static final StepId APPLICATIONS = StepId.of("cluster/applications");

@@ -15,6 +15,7 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.argocd.PasswordFile;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
@@ -47,7 +48,12 @@ public final class TraefikComponent implements Component {
     @Override
     public List<Step> steps(InstallContext context) {
         return TraefikSteps.steps(
-                context.spec(), context.platform(), context.releases(), context.after(), context.ports());
+                context.spec(),
+                context.platform(),
+                context.releases(),
+                context.after(),
+                PasswordFile.ofTraefik(context.services().recoveryStorage().folder()),
+                context.ports());
     }
 
     @Override

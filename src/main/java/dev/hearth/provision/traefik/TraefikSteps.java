@@ -10,7 +10,9 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.TraefikDashboardLogin;
 import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.provision.argocd.PasswordFile;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.UpstreamManifests;
@@ -35,7 +37,12 @@ final class TraefikSteps {
      * @param after the recommended-order edges to the preceding component
      */
     static List<Step> steps(
-            ClusterSpec spec, PlatformSpec platform, Releases releases, List<Edge> after, StepPorts ports) {
+            ClusterSpec spec,
+            PlatformSpec platform,
+            Releases releases,
+            List<Edge> after,
+            PasswordFile dashboardPassword,
+            StepPorts ports) {
         Releases.Component release = releases.component(COMPONENT);
         UpstreamManifests upstream =
                 new UpstreamManifests(ports.artifacts(), release.file("crds"), release.file("rbac"));
@@ -57,12 +64,20 @@ final class TraefikSteps {
                 Duration.ofSeconds(20),
                 TraefikManifests.DEPLOYMENT.toString(),
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
+        StepInfo login = info(
+                PlatformStepIds.DASHBOARD_LOGIN,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(2),
+                TraefikDashboardLogin.SECRET.toString(),
+                Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"),
+                Edge.hard(PlatformStepIds.SEALED_SECRETS, "controller"));
         StepInfo routes = info(
                 PlatformStepIds.ROUTES,
                 Duration.ofMinutes(1),
                 Duration.ofSeconds(2),
                 "IngressRoute traefik/dashboard",
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"),
+                Edge.hard(PlatformStepIds.DASHBOARD_LOGIN, "dashboard-login"),
                 Edge.recommended(PlatformStepIds.TRAEFIK, "ready"));
         StepInfo ingressIp = info(
                 PlatformStepIds.TRAEFIK_ADDRESS,
@@ -90,9 +105,11 @@ final class TraefikSteps {
                         ports),
                 new ApplyManifestsStep(install, workload, spec, ports),
                 new AwaitIngressIpStep(ingressIp, spec, ports),
+                new DashboardLoginStep(login, dashboardPassword, spec, ports),
                 new ApplyManifestsStep(
                         routes,
-                        ApplyManifestsStep.ManifestSource.planned(() -> TraefikManifests.routes(platform)),
+                        context ->
+                                TraefikManifests.routes(platform, DashboardLoginStep.isEnabled(spec, ports, context)),
                         spec,
                         ports),
                 new VerifyHttpsStep(https, spec, platform, ports)));

@@ -5,6 +5,7 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.manifest.TraefikDashboardLogin;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.LocalNetwork.HttpResult;
@@ -43,11 +44,15 @@ final class SimulatedTraefik {
             return Optional.of(
                     new HttpResult(308, Map.of("location", "https://" + page.host() + page.path()), Optional.empty()));
         }
-        boolean routed = cluster.objects().values().stream()
+        Optional<KubernetesManifest> route = cluster.objects().values().stream()
                 .filter(manifest -> manifest.ref().kind().equals("IngressRoute"))
-                .anyMatch(manifest -> manifest.yaml().contains("Host(`" + page.host() + "`)"));
+                .filter(manifest -> manifest.yaml().contains("Host(`" + page.host() + "`)"))
+                .findFirst();
+        boolean routed = route.isPresent();
+        int status = route.map(found -> found.yaml().contains(TraefikDashboardLogin.MIDDLEWARE.name()) ? 401 : 200)
+                .orElse(404);
         return Optional.of(new HttpResult(
-                routed ? 200 : 404,
+                status,
                 routed ? Map.of("x-content-type-options", "nosniff") : Map.of(),
                 Optional.of(servedCertificate(cluster, now))));
     }

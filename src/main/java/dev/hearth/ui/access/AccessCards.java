@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
 /** Creates the cards with which the user accesses a cluster. Use only on the FX thread. */
@@ -43,8 +44,21 @@ public final class AccessCards {
             }
             AdminPasswordCard password =
                     new AdminPasswordCard(model.password(), passwordState, spec.name(), model.texts());
-            previousCards = previousCards.and(password::dispose);
-            cards.add(password);
+            AdminPasswordCard dashboard = new AdminPasswordCard(
+                    model.dashboardPassword(),
+                    model.dashboardPassword().stateProperty().map(Optional::of),
+                    spec.name(),
+                    model.texts());
+            // A dashboard without a login has no password, so the card appears only if one is stored.
+            dashboard
+                    .visibleProperty()
+                    .bind(model.dashboardPassword()
+                            .stateProperty()
+                            .map(state -> state.phase() != AdminPasswordViewModel.Phase.UNKNOWN
+                                    && state.phase() != AdminPasswordViewModel.Phase.NONE));
+            dashboard.managedProperty().bind(dashboard.visibleProperty());
+            previousCards = previousCards.and(password::dispose).and(dashboard::dispose);
+            cards.add(new VBox(12, password, dashboard));
         }
         cards.add(kubeconfig);
         return cards;

@@ -31,6 +31,7 @@ public final class AccessViewModel {
     private final ProvideClusterAccess accessCluster;
     private final KubeconfigStore kubeconfigs;
     private final AdminPasswordViewModel password;
+    private final AdminPasswordViewModel dashboardPassword;
     private final AsyncValue<Path> caExport;
     private final ObjectProperty<MergeState> mergeState = new SimpleObjectProperty<>(MergeState.UNKNOWN);
     private final StringProperty mergeMessage = new SimpleStringProperty("");
@@ -54,7 +55,9 @@ public final class AccessViewModel {
         this.context = context;
         this.accessCluster = accessCluster;
         this.kubeconfigs = kubeconfigs;
-        this.password = new AdminPasswordViewModel(accessCluster, context.background(), context.ui());
+        this.password = new AdminPasswordViewModel(WebLogin.ARGO_CD, accessCluster, context.background(), context.ui());
+        this.dashboardPassword =
+                new AdminPasswordViewModel(WebLogin.TRAEFIK, accessCluster, context.background(), context.ui());
         this.caExport = new AsyncValue<>(context.background(), context.ui());
     }
 
@@ -62,6 +65,7 @@ public final class AccessViewModel {
     public void setCluster(Optional<ClusterSpec> spec) {
         cluster = spec;
         password.reset();
+        dashboardPassword.reset();
         caExport.reset();
         kubeconfigPath.set("");
         mergeState.set(MergeState.UNKNOWN);
@@ -70,13 +74,17 @@ public final class AccessViewModel {
 
     /** Checks whether the admin password is stored and whether the user's kubeconfig contains the cluster. */
     public void load() {
-        cluster.filter(spec -> spec.platform() != null).ifPresent(spec -> password.checkStored(spec.name()));
+        cluster.filter(spec -> spec.platform() != null).ifPresent(spec -> {
+            password.checkStored(spec.name());
+            dashboardPassword.checkStored(spec.name());
+        });
         checkKubeconfig();
     }
 
     /** Hides a revealed password. */
     public void hide() {
         password.hide();
+        dashboardPassword.hide();
     }
 
     /** Also retries after a failure, which may have been fixed. */
@@ -178,6 +186,10 @@ public final class AccessViewModel {
 
     Texts texts() {
         return context.texts();
+    }
+
+    AdminPasswordViewModel dashboardPassword() {
+        return dashboardPassword;
     }
 
     AdminPasswordViewModel password() {

@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
-/** Lets the user reveal Argo CD's initial admin password, which is stored on this workstation, and then delete it. */
+/** Lets the user reveal the admin password of a web UI, which is stored on this workstation, and then delete it. */
 final class AdminPasswordCard extends VBox {
     private final AdminPasswordViewModel model;
     private final String cluster;
@@ -40,8 +40,8 @@ final class AdminPasswordCard extends VBox {
         this.model = model;
         this.cluster = cluster;
         this.texts = texts;
-        content.setId("done-password-card");
-        getChildren().add(new Card(Icon.LOCK, texts.get("done.password"), content));
+        content.setId(model.login().nodeId("-card"));
+        getChildren().add(new Card(Icon.LOCK, texts.get(model.login().textKey("")), content));
         subscription = state.subscribe(this::show);
     }
 
@@ -67,42 +67,43 @@ final class AdminPasswordCard extends VBox {
     private List<Node> contentFor(AdminPasswordViewModel.State state) {
         return switch (state.phase()) {
             case UNKNOWN -> List.of(message("done.password.looking", "h-muted"));
-            case NONE -> List.of(message("done.password.none", "h-muted"));
+            case NONE -> List.of(message(model.login().textKey(".none"), "h-muted"));
             case STORED ->
                 List.of(
-                        message("done.password.kept"),
+                        message(model.login().textKey(".kept")),
                         Buttons.of(
-                                "done-password-show",
+                                model.login().nodeId("-show"),
                                 Icon.KEY,
-                                texts.get("done.password.show"),
+                                texts.get(model.login().textKey(".show")),
                                 () -> model.reveal(cluster)));
             case REVEALED ->
                 List.of(
                         message("done.password.shown"),
                         passwordField(state),
                         Buttons.of(
-                                "done-password-delete",
+                                model.login().nodeId("-delete"),
                                 Icon.CHECK,
-                                texts.get("done.password.delete"),
+                                texts.get(model.login().textKey(".delete")),
                                 model::requestDelete));
             case CONFIRMING_DELETE ->
                 List.of(
                         passwordField(state),
-                        message("done.password.question"),
+                        message(model.login().textKey(".question")),
                         new HBox(
                                 8,
                                 Buttons.of(
-                                        "done-password-no",
+                                        model.login().nodeId("-no"),
                                         Icon.BACK,
                                         texts.get("done.password.no"),
                                         model::cancelDelete),
                                 Buttons.of(
-                                        "done-password-yes",
+                                        model.login().nodeId("-yes"),
                                         Icon.CHECK,
                                         texts.get("done.password.yes"),
                                         () -> model.delete(cluster),
                                         Styles.DANGER)));
-            case DELETED -> List.of(new IconText(Icon.OK, "h-done", texts.get("done.password.deleted"), "h-small"));
+            case DELETED ->
+                List.of(new IconText(Icon.OK, "h-done", texts.get(model.login().textKey(".deleted")), "h-small"));
             case FAILED ->
                 state.problem().stream()
                         .<Node>map(problem -> new ProblemRow(problem, texts))
@@ -112,8 +113,8 @@ final class AdminPasswordCard extends VBox {
 
     private Node passwordField(AdminPasswordViewModel.State state) {
         return new CopyableTextField(
-                "done-admin-password",
-                texts.get("done.password.name"),
+                model.login().fieldId(),
+                texts.get(model.login().textKey(".name")),
                 state.password().map(Secret::revealText).orElse(""),
                 texts);
     }

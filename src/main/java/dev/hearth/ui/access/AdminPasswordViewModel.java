@@ -12,8 +12,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Argo CD's initial {@code admin} password. It is stored on this workstation until the user has saved it elsewhere, and
- * is revealed only on request and only while the page is visible. Used only on the FX thread.
+ * The generated {@code admin} password of a web UI. It is stored on this workstation until the user has saved it
+ * elsewhere, and is revealed only on request and only while the page is visible. Used only on the FX thread.
  */
 final class AdminPasswordViewModel {
     /** The phases from storing the password on this workstation to deleting it. */
@@ -42,16 +42,22 @@ final class AdminPasswordViewModel {
         }
     }
 
+    private final WebLogin login;
     private final ProvideClusterAccess accessCluster;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(State.of(Phase.UNKNOWN));
     private int generation;
 
-    AdminPasswordViewModel(ProvideClusterAccess accessCluster, Executor background, Executor ui) {
+    AdminPasswordViewModel(WebLogin login, ProvideClusterAccess accessCluster, Executor background, Executor ui) {
+        this.login = login;
         this.accessCluster = accessCluster;
         this.background = background;
         this.ui = ui;
+    }
+
+    WebLogin login() {
+        return login;
     }
 
     ObservableValue<State> stateProperty() {
@@ -71,15 +77,13 @@ final class AdminPasswordViewModel {
     /** Checks whether a password is stored. */
     void checkStored(String cluster) {
         if (phase() == Phase.UNKNOWN || phase() == Phase.NONE || phase() == Phase.FAILED) {
-            runInBackground(
-                    () -> State.of(accessCluster.adminPassword(cluster).isPresent() ? Phase.STORED : Phase.NONE));
+            runInBackground(() -> State.of(login.read(accessCluster, cluster).isPresent() ? Phase.STORED : Phase.NONE));
         }
     }
 
     void reveal(String cluster) {
         if (phase() == Phase.STORED) {
-            runInBackground(() -> accessCluster
-                    .adminPassword(cluster)
+            runInBackground(() -> login.read(accessCluster, cluster)
                     .map(password -> new State(Phase.REVEALED, Optional.of(password), Optional.empty()))
                     .orElseGet(() -> State.of(Phase.NONE)));
         }
@@ -101,7 +105,7 @@ final class AdminPasswordViewModel {
     void delete(String cluster) {
         if (phase() == Phase.CONFIRMING_DELETE) {
             runInBackground(() -> {
-                accessCluster.deleteAdminPassword(cluster);
+                login.delete(accessCluster, cluster);
                 return State.of(Phase.DELETED);
             });
         }

@@ -273,6 +273,16 @@ class JGitRemoteFactoryIT {
     }
 
     @Test
+    void showsMessageOfHookThatDeclinesPush() throws Exception {
+        GitRemote git = openAuthorizedRemote();
+        host.hookRefusal = "Commits must be signed.";
+
+        assertEquals(
+                "pre-receive hook declined\nremote: Commits must be signed.",
+                problemOf(() -> git.commit("main", FILES, List.of(), "First")).detail());
+    }
+
+    @Test
     void distinguishesMissingFromReadOnlyRepository() throws Exception {
         GitRemote git = openAuthorizedRemote();
         GitTarget.Ssh missingRepository =

@@ -27,6 +27,7 @@ import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.PacketLineOut;
+import org.eclipse.jgit.transport.ReceiveCommand;
 import org.eclipse.jgit.transport.ReceivePack;
 import org.eclipse.jgit.transport.RefAdvertiser.PacketLineOutRefAdvertiser;
 import org.eclipse.jgit.transport.UploadPack;
@@ -44,6 +45,10 @@ final class LoopbackGitServer implements AutoCloseable {
     final Path bareRepository;
     volatile java.security.PublicKey authorizedKey;
     volatile boolean readOnly;
+
+    /** If not empty, a pre-receive hook prints it and declines every push. */
+    volatile String hookRefusal = "";
+
     /** Runs once, between a client's fetch and its push. */
     volatile Runnable beforePush = () -> {};
 
@@ -140,6 +145,13 @@ final class LoopbackGitServer implements AutoCloseable {
                 beforePush = () -> {};
                 ReceivePack pack = new ReceivePack(repository);
                 pack.setBiDirectionalPipe(bidirectional);
+                if (!hookRefusal.isEmpty()) {
+                    pack.setPreReceiveHook((receiver, commands) -> {
+                        receiver.sendMessage(hookRefusal);
+                        commands.forEach(command -> command.setResult(
+                                ReceiveCommand.Result.REJECTED_OTHER_REASON, "pre-receive hook declined"));
+                    });
+                }
                 pack.receive(in, out, null);
             } else {
                 UploadPack pack = new UploadPack(repository);

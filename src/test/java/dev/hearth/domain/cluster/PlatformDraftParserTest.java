@@ -129,6 +129,14 @@ class PlatformDraftParserTest {
     }
 
     @Test
+    void addsGitUserToSshUrlWithoutUser() {
+        assertEquals(
+                new GitTarget.Ssh("ssh://git@nas.home:2222/srv/a@b.git", "main", null),
+                spec(EMPTY.withGit(new Git("", "ssh://nas.home:2222/srv/a@b.git", "", "", "")))
+                        .git());
+    }
+
+    @Test
     void acceptsCustomCaForGitHost() {
         String pem = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n";
         Git input = new Git("", "https://git.home:8443/home.git", "", "", "", pem);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class AdminPasswordViewModelTest {
     private final PracticeAdapters adapters = PracticeAdapters.create();
-    private final AdminPasswordViewModel password =
-            new AdminPasswordViewModel(adapters.useCases().accessCluster(), Runnable::run, Runnable::run);
+    private final AdminPasswordViewModel password = new AdminPasswordViewModel(
+            WebLogin.ARGO_CD, adapters.useCases().accessCluster(), Runnable::run, Runnable::run);
 
     @AfterEach
     void closeAdapters() {
@@ -82,8 +82,8 @@ class AdminPasswordViewModelTest {
     @Test
     void discardsPasswordLoadedAfterPageIsHidden() throws ProblemException {
         List<Runnable> pending = new ArrayList<>();
-        AdminPasswordViewModel slow =
-                new AdminPasswordViewModel(adapters.useCases().accessCluster(), pending::add, Runnable::run);
+        AdminPasswordViewModel slow = new AdminPasswordViewModel(
+                WebLogin.ARGO_CD, adapters.useCases().accessCluster(), pending::add, Runnable::run);
         passwordFile().write(Secret.of("canary-admin"));
         slow.checkStored("home");
         pending.removeFirst().run();

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.GitRemote;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.step.DelegatingStep;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Tests write access to the repository before a new cluster is installed, because the first push comes only at the end
+ * of the build. The test runs in {@link #apply}, because connecting may generate a deploy key, which a dry run must not
+ * do. Nothing is pushed.
+ */
+final class CheckGitWriteAccessStep implements Step {
+    private final PlannedGitRepository repository;
+
+    CheckGitWriteAccessStep(PlannedGitRepository repository) {
+        this.repository = repository;
+    }
+
+    /** Returns the steps with this one added, so that every step that installs or configures k3s waits for it. */
+    static List<Step> addTo(List<Step> steps, PlannedGitRepository repository, ClusterSpec spec) {
+        Set<StepId> gated = spec.nodes().stream()
+                .flatMap(node -> Stream.of(StepIds.uploadK3s(node), StepIds.config(node)))
+                .collect(Collectors.toSet());
+        List<Step> all = new ArrayList<>();
+        for (Step step : steps) {
+            all.add(gated.contains(step.info().id()) ? new GatedStep(step) : step);
+            if (step.info().id().equals(StepIds.DETECT_CLUSTER)) {
+                all.add(new CheckGitWriteAccessStep(repository));
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                PlatformStepIds.GIT_WRITE_ACCESS,
+                "k3s",
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(1), repository.url()),
+                List.of(Edge.hard(StepIds.DETECT_CLUSTER, "standing")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) {
+        if (context.require(OutputKeys.EXISTING_CLUSTER).initialized()) {
+            return ProbeResult.satisfied(MessageKey.GIT_WRITE_ACCESS_SKIPPED.of());
+        }
+        return context.wasApplied()
+                ? ProbeResult.satisfied(MessageKey.GIT_WRITE_ACCESS_VERIFIED.of(repository.url()))
+                : ProbeResult.needed(MessageKey.GIT_WRITE_ACCESS_UNTESTED.of(repository.url()));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            git.checkWriteAccess();
+        }
+    }
+
+    private static final class GatedStep extends DelegatingStep {
+        GatedStep(Step step) {
+            super(step);
+        }
+
+        @Override
+        public StepInfo info() {
+            return super.info()
+                    .withAdditionalEdges(List.of(Edge.hard(PlatformStepIds.GIT_WRITE_ACCESS, "git-write-access")));
+        }
+    }
+}
