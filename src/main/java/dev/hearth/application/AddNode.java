@@ -71,6 +71,6 @@ public class AddNode {
                                 platform.git(),
                                 services.recoveryStorage().folder()),
                         services.recoveryStorage());
-        return new BuildCluster(ports).plan(spec, checkedServices).withOperation(OperationType.GROWTH);
+        return new BuildCluster(ports).plan(spec, checkedServices).withOperation(OperationType.ADD_NODE);
     }
 }

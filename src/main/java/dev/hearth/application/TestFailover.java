@@ -25,6 +25,6 @@ public class TestFailover {
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         return ports.prepareMaintenance(
-                spec, FailoverPlanFactory.plan(spec, ports.forVerifiedCluster(spec)), OperationType.DRILL);
+                spec, FailoverPlanFactory.plan(spec, ports.forVerifiedCluster(spec)), OperationType.FAILOVER_TEST);
     }
 }

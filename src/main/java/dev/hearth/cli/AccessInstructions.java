@@ -19,14 +19,14 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
     void print(ClusterSpec spec) throws ProblemException {
         String name = spec.name();
         terminal.printMessage(
-                "cli.reach.kubeconfig", Map.of("file", access.kubeconfig(name).toString()));
+                "cli.access.kubeconfig", Map.of("file", access.kubeconfig(name).toString()));
         @Nullable PlatformSpec platform = spec.platform();
         if (platform != null) {
-            terminal.printMessage("cli.reach.argo-cd", Map.of("url", access.argoCdUrl(platform)));
+            terminal.printMessage("cli.access.argo-cd", Map.of("url", access.argoCdUrl(platform)));
 
             if (access.adminPassword(name).isPresent()) {
                 terminal.printMessage(
-                        "cli.reach.password",
+                        "cli.access.password",
                         Map.of("file", access.adminPasswordFile(name).toString()));
             }
             if (access.dashboardPassword(name).isPresent()) {
@@ -44,12 +44,12 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
                     Map.of("wildcard", platform.wildcard(), "domain", platform.domain(), "address", address));
             terminal.printLine("    " + address + " " + String.join(" ", access.publishedHosts(platform)));
             if (platform.certificates() instanceof CertificateSource.PrivateCa) {
-                terminal.printMessage("done.authority", Map.of());
+                terminal.printMessage("done.ca", Map.of());
                 OperatingSystem os = OperatingSystem.current();
                 String secret = "-n " + access.rootCaSecret().namespace() + " get secret "
                         + access.rootCaSecret().name();
                 terminal.printMessage(
-                        os == OperatingSystem.WINDOWS ? "cli.reach.authority.windows" : "cli.reach.authority",
+                        os == OperatingSystem.WINDOWS ? "cli.access.ca.windows" : "cli.access.ca",
                         Map.of(
                                 "command",
                                 saveCaCommand(access.kubeconfig(name).toString(), secret, name + "-ca.crt", os)));

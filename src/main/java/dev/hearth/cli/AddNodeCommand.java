@@ -75,7 +75,7 @@ final class AddNodeCommand extends Subcommand {
                 .toList();
         checkEffects(new AddNodeImpact(existingNodes, dryRun.changes()), terminal);
         if (onlyDeferredStepsFailed) {
-            terminal.printMessage("growth.later", Map.of());
+            terminal.printMessage("add-node.later", Map.of());
         }
 
         runner.setPlanUpdate(node.writeToPlanFile(plans.files(), plans.clusters(), terminal, input.file()));
@@ -115,7 +115,7 @@ final class AddNodeCommand extends Subcommand {
                         "nodes",
                         review.existingNodeNames()));
         if (!review.restartedWorkloads().isEmpty()) {
-            terminal.printMessage("cli.add.everywhere", Map.of("objects", review.restartedWorkloads()));
+            terminal.printMessage("cli.add.rolling-restart", Map.of("objects", review.restartedWorkloads()));
         }
         CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.refuseIf(review.findBlocker());
@@ -133,7 +133,7 @@ final class AddNodeCommand extends Subcommand {
                 refusals.refuseIfAny(List.of(
                         Problem.blocking(ProblemCode.OTHERS_LET_IN, rules).withArg("node", node.name)));
             }
-            terminal.printMessage("cli.add.openings", rules);
+            terminal.printMessage("cli.add.firewall-rules", rules);
         }
     }
 
@@ -144,7 +144,7 @@ final class AddNodeCommand extends Subcommand {
             for (ReplicaIncrease suggestion : replicas.suggest(spec)) {
                 ReplicasCommand.print(suggestion, runner.now(), terminal);
                 terminal.printMessage(
-                        "cli.copies.push",
+                        "cli.replicas.push",
                         Map.of(
                                 "file",
                                 input.file().toString(),

@@ -118,7 +118,7 @@ final class AdoptCommand extends Subcommand {
                                 adoption.draft().nodes().stream()
                                         .map(ClusterDraft.Node::name)
                                         .toList())));
-        terminal.printMessage("cli.adopt.stays", Map.of());
+        terminal.printMessage("cli.adopt.unmanaged", Map.of());
         adoption.unmanaged().forEach(fact -> terminal.printLine("  " + fact));
         adoption.problems().forEach(terminal::printProblem);
         ValidationResult validation = ClusterDraftValidator.validate(adoption.draft());

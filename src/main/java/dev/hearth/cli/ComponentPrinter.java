@@ -5,7 +5,7 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ComponentTable.Row;
 import dev.hearth.cli.ComponentTable.State;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Plan;
@@ -119,7 +119,7 @@ final class ComponentPrinter implements Consumer<JournalEntry> {
     }
 
     /** The results of a maintenance operation, such as a snapshot's name or a measured downtime, are its output. */
-    private void printResult(Instant at, int step, StepEvidence evidence) {
+    private void printResult(Instant at, int step, StepObservation evidence) {
         if (!table.installsComponents() && !plan.info(step).component().equals(CONNECT_GROUP)) {
             printLine(at, table.rowOf(step), State.DONE, withDetail(step, evidence.message()));
         }

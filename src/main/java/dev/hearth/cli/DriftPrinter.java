@@ -49,7 +49,7 @@ final class DriftPrinter implements Consumer<JournalEntry> {
                                 .get(
                                         nodeName(skipped.step()).equals(nodeName(skipped.rootFailure()))
                                                 ? "cli.unreachable"
-                                                : "cli.not-seen"),
+                                                : "cli.skipped-due-to"),
                         skipped.rootFailure().value());
             case RunEvent.RunEnded ended when ended.outcome() != RunEvent.Outcome.CANCELLED -> {
                 // The summary that follows explains the outcome.

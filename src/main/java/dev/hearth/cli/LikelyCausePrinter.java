@@ -77,12 +77,12 @@ final class LikelyCausePrinter {
             try {
                 return Optional.of(diagnosis.get(PROGRESS_MESSAGE_DELAY.toMillis(), TimeUnit.MILLISECONDS));
             } catch (TimeoutException e) {
-                printUnlessJson(json, "cli.cause.looking");
+                printUnlessJson(json, "cli.cause.diagnosing");
                 return Optional.of(diagnosis.get(DIAGNOSIS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             }
         } catch (TimeoutException e) {
             diagnosis.cancel(true);
-            printUnlessJson(json, "cli.cause.late");
+            printUnlessJson(json, "cli.cause.timed-out");
             return Optional.empty();
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());

@@ -61,18 +61,18 @@ final class NewNodeOptions {
      * Writes the node to the plan file. Call this only after all checks have passed, because a node that cannot join
      * would break later runs. The node is removed again if the run changes nothing.
      */
-    StoredPlanUpdate writeToPlanFile(PlanFileStore files, ClusterStore clusters, Terminal terminal, Path file)
+    SavePlanOnRunStart writeToPlanFile(PlanFileStore files, ClusterStore clusters, Terminal terminal, Path file)
             throws ProblemException {
         PlanFileStore.ReadResult plan = files.read(file);
         ClusterDraft before = plan.draft();
         ClusterDraft expanded = addTo(plan, files).draft();
         if (expanded.equals(before)) {
-            return new StoredPlanUpdate(clusters, expanded);
+            return new SavePlanOnRunStart(clusters, expanded);
         }
         boolean editedInPlace = files.writeNodes(file, expanded.nodes());
         terminal.printMessage(
                 editedInPlace ? "cli.add.written" : "cli.add.rewritten", Map.of("node", name, "file", file.toString()));
-        return new StoredPlanUpdate(clusters, expanded, Optional.of(before), () -> {
+        return new SavePlanOnRunStart(clusters, expanded, Optional.of(before), () -> {
             files.writeNodes(file, before.nodes());
             terminal.printMessage("cli.add.undone", Map.of("node", name, "file", file.toString()));
         });

@@ -46,7 +46,7 @@ final class PlanRunner {
             ProblemCode.CLUSTER_NOT_BEGUN);
 
     private boolean diagnosisEnabled = true;
-    private Optional<StoredPlanUpdate> planUpdate = Optional.empty();
+    private Optional<SavePlanOnRunStart> planUpdate = Optional.empty();
 
     private final RunPreparedPlan runPlan;
     private final FailureDiagnostics diagnostics;
@@ -90,7 +90,7 @@ final class PlanRunner {
     }
 
     /** Sets the plan that is stored as the cluster's plan when a real run starts. */
-    void setPlanUpdate(StoredPlanUpdate update) {
+    void setPlanUpdate(SavePlanOnRunStart update) {
         planUpdate = Optional.of(update);
     }
 
@@ -172,7 +172,7 @@ final class PlanRunner {
             throws ProblemException, InterruptedException {
         Consumer<JournalEntry> printer =
                 terminal.isJson() ? entry -> terminal.printLine(terminal.json().event(entry)) : textPrinter;
-        Optional<StoredPlanUpdate> activeUpdate = planUpdate.filter(update -> mode == RunEvent.Mode.APPLY);
+        Optional<SavePlanOnRunStart> activeUpdate = planUpdate.filter(update -> mode == RunEvent.Mode.APPLY);
         List<PlannedChange> changes = Collections.synchronizedList(new ArrayList<>());
         Map<StepId, Problem> failures = Collections.synchronizedMap(new LinkedHashMap<>());
         Consumer<JournalEntry> collector = entry -> {

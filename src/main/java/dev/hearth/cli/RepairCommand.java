@@ -59,7 +59,7 @@ final class RepairCommand extends Subcommand {
 
         ClusterDraft draft = plans.readDraft(input);
         refusals.requirePreflight(preflight.inspect(spec), spec);
-        runner.setPlanUpdate(new StoredPlanUpdate(plans.clusters(), draft));
+        runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), draft));
         RepairReport report = new RepairReport();
         int exitCode = runner.execute(newKey ? rotateKey.plan(spec) : repair.plan(spec), report)
                 .exitCode();

@@ -55,14 +55,15 @@ final class ReplicasCommand extends Subcommand {
         }
         if (ignore != null) {
             replicas.decline(spec, ignore);
-            terminal.printMessage("cli.copies.ignored", Map.of());
+            terminal.printMessage("cli.replicas.ignored", Map.of());
         }
         if (push == ReplicaIncrease.Target.ARGOCD) {
             enableArgoCdHighAvailability(spec, plans.files(), terminal);
         } else if (push != null) {
             Optional<String> commit = replicas.push(spec, push);
             terminal.printMessage(
-                    commit.isPresent() ? "cli.copies.pushed" : "cli.copies.none", Map.of("commit", commit.orElse("")));
+                    commit.isPresent() ? "cli.replicas.pushed" : "cli.replicas.none",
+                    Map.of("commit", commit.orElse("")));
         }
         if (push != null || ignore != null) {
             return ExitCodes.OK;
@@ -70,7 +71,7 @@ final class ReplicasCommand extends Subcommand {
         List<ReplicaIncrease> suggestions = replicas.suggest(spec);
         suggestions.forEach(suggestion -> print(suggestion, clock.instant(), terminal));
         if (suggestions.isEmpty()) {
-            terminal.printMessage("cli.copies.none", Map.of());
+            terminal.printMessage("cli.replicas.none", Map.of());
         }
         return suggestions.isEmpty() ? ExitCodes.OK : ExitCodes.CHANGES;
     }
@@ -87,7 +88,7 @@ final class ReplicasCommand extends Subcommand {
             files.writeHighAvailability(input.file());
         }
         terminal.printMessage(
-                applicable ? "cli.copies.planned" : "cli.copies.none",
+                applicable ? "cli.replicas.planned" : "cli.replicas.none",
                 Map.of("file", input.file().toString()));
     }
 
@@ -97,13 +98,13 @@ final class ReplicasCommand extends Subcommand {
             return;
         }
         terminal.printMessage(
-                "cli.copies",
+                "cli.replicas",
                 Map.of(
                         "title",
-                        terminal.texts().get("copies." + suggestion.target().id())));
+                        terminal.texts().get("replicas." + suggestion.target().id())));
         for (ReplicaIncrease.LineEdit line : suggestion.lines()) {
             terminal.printMessage(
-                    "cli.copies.line",
+                    "cli.replicas.line",
                     Map.of(
                             "path",
                             line.path(),

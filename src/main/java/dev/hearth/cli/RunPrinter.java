@@ -96,14 +96,14 @@ final class RunPrinter implements Consumer<JournalEntry> {
     /** Prints the last line of a run. A dry run has its own messages because it changes nothing. */
     static void printOutcome(Terminal terminal, RunEvent.RunEnded ended, boolean dryRun, int changes) {
         terminal.printMessage(
-                "cli.outcome." + (dryRun ? "looked." : "")
+                "cli.outcome." + (dryRun ? "dry-run." : "")
                         + ended.outcome().name().toLowerCase(Locale.ROOT),
                 Map.of("changes", String.valueOf(changes), "seconds", formatSeconds(ended.duration())));
     }
 
     private void printWaiting(JournalEntry entry, RunEvent.StepVerifying waiting) {
         stalls.findNewCause(waiting).ifPresent(cause -> {
-            printStep(entry, waiting, texts.get("status.held"), texts.get(waiting.status()));
+            printStep(entry, waiting, texts.get("status.stalled"), texts.get(waiting.status()));
             terminal.printStallCause(cause);
         });
         long interval = waiting.waited().toSeconds() / SECONDS_BETWEEN_WAITS;

@@ -101,8 +101,8 @@ public final class Terminal {
      */
     void printRemediations(List<Preflight.RemediationOffer> offers) {
         for (Preflight.RemediationOffer offer : offers) {
-            printMessage("cli.mend", Map.of("id", offer.id(), "node", offer.node()));
-            offer.commands().forEach(line -> printMessage("cli.mend.line", Map.of("line", line)));
+            printMessage("cli.remediation", Map.of("id", offer.id(), "node", offer.node()));
+            offer.commands().forEach(line -> printMessage("cli.remediation.line", Map.of("line", line)));
         }
     }
 

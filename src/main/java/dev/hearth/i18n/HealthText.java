@@ -40,7 +40,7 @@ public final class HealthText {
     public static List<String> describeAvailability(ClusterHealth health, ClusterSpec spec, Texts texts) {
         List<String> lines = new ArrayList<>();
         lines.add(texts.get(
-                (health.apiReachable() ? "health.api" : "health.silent")
+                (health.apiReachable() ? "health.api" : "health.api-unreachable")
                         + (spec.apiNode().isPresent() ? ".own" : ""),
                 Map.of(
                         "vip",
@@ -49,10 +49,10 @@ public final class HealthText {
                         spec.apiNode().map(NodeSpec::name).orElse(""))));
         lines.add(texts.get(
                 !health.apiReachable()
-                        ? "health.silent-servers"
+                        ? "health.servers-unreachable"
                         : health.servers().servers() == 0
                                 ? "health.no-etcd"
-                                : health.remainingFaultTolerance() < 0 ? "health.lost" : "health.servers",
+                                : health.remainingFaultTolerance() < 0 ? "health.quorum-lost" : "health.servers",
                 Map.of(
                         "voting",
                         String.valueOf(health.healthyMembers()),
@@ -64,12 +64,12 @@ public final class HealthText {
                         String.valueOf(health.servers().majority()))));
         if (!health.ingressReachable()) {
             lines.add(texts.get(
-                    "health.unserved",
+                    "health.ingress-unreachable",
                     Map.of("address", spec.addresses().traefik().toString())));
         }
         if (!health.notReadyNodes().isEmpty()) {
             lines.add(texts.get(
-                    health.apiReachable() ? "health.away" : "health.silent-away",
+                    health.apiReachable() ? "health.not-ready" : "health.offline",
                     Map.of("nodes", String.join(", ", new TreeSet<>(health.notReadyNodes())))));
         }
         return List.copyOf(lines);
@@ -98,7 +98,7 @@ public final class HealthText {
         }
         new TreeMap<>(health.expiringCertificates())
                 .forEach((certificate, expiry) -> lines.add(texts.get(
-                        "health.ending." + certificate.name().toLowerCase(Locale.ROOT)
+                        "health.expiring." + certificate.name().toLowerCase(Locale.ROOT)
                                 + (certificate == ClusterHealth.CertificateKind.K3S && spec.isAdopted()
                                         ? ".adopted"
                                         : ""),
@@ -123,7 +123,8 @@ public final class HealthText {
         boolean partial = health.level(true) == ClusterHealth.Level.HEALTHY
                 && health.components().stream()
                         .anyMatch(component -> component.state() == ComponentHealth.State.UNKNOWN);
-        return texts.get("works." + health.level(true).name().toLowerCase(Locale.ROOT) + (partial ? ".partial" : ""));
+        return texts.get(
+                "health.summary." + health.level(true).name().toLowerCase(Locale.ROOT) + (partial ? ".partial" : ""));
     }
 
     /** Returns the label of a component's state, such as "Degraded". */

@@ -347,7 +347,8 @@ public final class NodeCommands {
      * @param nodeAddress the node's LAN IP
      */
     public static RemoteCommand probeRemediations(Ipv4 vip, Ipv4 nodeAddress) {
-        return RemoteCommand.script("mend-look", NodeScripts.REMEDIATION, vip.toString(), nodeAddress.toString())
+        return RemoteCommand.script(
+                        "remediation-status", NodeScripts.REMEDIATION, vip.toString(), nodeAddress.toString())
                 .asRoot();
     }
 

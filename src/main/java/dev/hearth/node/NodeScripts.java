@@ -14,7 +14,7 @@ public final class NodeScripts {
     static final String LEFTOVERS = load("leftovers.sh");
     static final String PROCESS = load("process.sh");
     static final String UNINSTALL = load("uninstall.sh");
-    static final String REMEDIATION = load("mend.sh");
+    static final String REMEDIATION = load("remediation-status.sh");
     static final String RESET = load("reset.sh");
     static final String CONNECTIVITY = load("mesh.pl");
 

@@ -132,7 +132,7 @@ public interface LocalNetwork {
         public enum State {
             OPEN,
             REFUSED,
-            SILENT
+            NO_RESPONSE
         }
     }
 

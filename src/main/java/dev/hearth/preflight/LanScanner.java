@@ -156,7 +156,7 @@ public final class LanScanner implements NetworkScanner {
         boolean present = false;
         for (int port : PORTS) {
             TcpProbeResult result = network.scanTcp(target, port, CONNECT_TIMEOUT);
-            present |= result.state() != TcpProbeResult.State.SILENT;
+            present |= result.state() != TcpProbeResult.State.NO_RESPONSE;
             if (result.state() == TcpProbeResult.State.OPEN) {
                 open.add(port);
             }

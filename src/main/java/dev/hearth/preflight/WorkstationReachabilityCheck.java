@@ -46,7 +46,7 @@ record WorkstationReachabilityCheck(LocalNetwork network) {
 
     private Optional<String> findTimedOutEndpoint(SurveyedNode node) throws InterruptedException {
         TcpProbeResult result = network.probeTcp(node.node().address(), API_PORT, TIMEOUT);
-        return result.state() == TcpProbeResult.State.SILENT
+        return result.state() == TcpProbeResult.State.NO_RESPONSE
                 ? Optional.of(node.node().address() + ":" + API_PORT)
                 : Optional.empty();
     }

@@ -44,7 +44,7 @@ final class RequireExistingClusterStep extends DelegatingStep {
                 || info.edges().stream().anyMatch(edge -> edge.dependency().equals(StepIds.DETECT_CLUSTER))) {
             return info;
         }
-        return info.withAdditionalEdges(List.of(Edge.hard(StepIds.DETECT_CLUSTER, "standing")));
+        return info.withAdditionalEdges(List.of(Edge.hard(StepIds.DETECT_CLUSTER, "cluster-detected")));
     }
 
     @Override

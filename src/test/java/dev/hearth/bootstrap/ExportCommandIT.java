@@ -260,7 +260,7 @@ class ExportCommandIT extends AbstractCommandTest {
         }
     }
 
-    /** k3s would not start without the remediation, and the script would wait in vain. */
+    /** k3s would not start without the remediation, and the script would time out. */
     @Test
     void refusesExportWhenPlanHasRemediations() throws Exception {
         adapters.planFiles()

@@ -42,7 +42,7 @@ class PinnedReleasesTest {
             ClusterSpec spec =
                     Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
             Path pinnedFile = adapters.clusters().folder("home").resolve("releases.yaml");
-            run(adapters, spec, OperationType.DRILL);
+            run(adapters, spec, OperationType.FAILOVER_TEST);
             assertFalse(Files.exists(pinnedFile), "a failover test must not pin versions");
             run(adapters, spec, OperationType.BUILD);
             String bundled = Files.readString(pinnedFile);

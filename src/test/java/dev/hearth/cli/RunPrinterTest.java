@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.bootstrap.JacksonJsonFormat;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -45,7 +45,7 @@ class RunPrinterTest {
                                 MessageKey.NOT_FOUND.of("Node node2"),
                                 Duration.ofSeconds(12)),
                         new RunEvent.StepDone(
-                                STEP, StepEvidence.of(MessageKey.ALREADY_STOPPED.of()), Duration.ofSeconds(14)))
+                                STEP, StepObservation.of(MessageKey.ALREADY_STOPPED.of()), Duration.ofSeconds(14)))
                 .forEach(event -> printer.accept(new JournalEntry(1, Instant.EPOCH, event)));
         assertEquals(
                 List.of(

@@ -147,7 +147,7 @@ final class ReleasedCliScenarios {
                 Set.of(),
                 true,
                 Map.of(),
-                Map.of(ClusterHealth.CertificateKind.PAGES, LocalDate.of(2027, 3, 1)));
+                Map.of(ClusterHealth.CertificateKind.WILDCARD, LocalDate.of(2027, 3, 1)));
         cli.recorded()
                 .put(
                         "status-ingress-certificate",

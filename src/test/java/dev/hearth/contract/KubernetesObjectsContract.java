@@ -200,10 +200,10 @@ public abstract class KubernetesObjectsContract {
 
     @Test
     protected void annotateFailsOnMissingObject() throws Exception {
-        Problem problem = problemOf(() -> api().objects().annotate(ref("nobody"), Map.of("example.com/one", "1")));
+        Problem problem = problemOf(() -> api().objects().annotate(ref("missing"), Map.of("example.com/one", "1")));
         assertEquals(ProblemCode.API_REJECTED, problem.code());
-        assertEquals("ConfigMap kube-system/nobody", problem.args().get("object"));
-        assertEquals(Optional.empty(), api().objects().get(ref("nobody")));
+        assertEquals("ConfigMap kube-system/missing", problem.args().get("object"));
+        assertEquals(Optional.empty(), api().objects().get(ref("missing")));
     }
 
     private Map<String, String> annotationsOf(String name) throws Exception {

@@ -73,7 +73,7 @@ public abstract class NetworkContract {
     protected void timesOutOnUnreachableHost() throws Exception {
         TestEndpoint endpoint = unresponsiveEndpoint();
         TcpProbeResult result = endpoint.network().probeTcp(endpoint.address(), endpoint.port(), SHORT_TIMEOUT);
-        assertEquals(TcpProbeResult.State.SILENT, result.state());
+        assertEquals(TcpProbeResult.State.NO_RESPONSE, result.state());
         assertNull(result.rtt());
     }
 

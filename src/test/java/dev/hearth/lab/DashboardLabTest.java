@@ -111,16 +111,16 @@ class DashboardLabTest {
                 Lab.SUDO_PASSWORD,
                 "certificates-credential",
                 dnsSecret,
-                "growth-passphrase",
+                "add-node-passphrase",
                 PASSPHRASE));
-        window.press("cluster-growth");
-        window.await("the Add node dialog", () -> window.exists("growth-dialog"));
+        window.press("cluster-add-node");
+        window.await("the Add node dialog", () -> window.exists("add-node-dialog"));
         window.keys().tabTo("nodes-name").replaceText("node3");
         window.keys().tabTo("nodes-host").replaceText("192.168.5.13");
         for (int step = 0; step < MAX_DIALOG_STEPS; step++) {
-            boolean last = window.text("growth-next").contains("Add node");
+            boolean last = window.text("add-node-next").contains("Add node");
             window.screenshot("add-node-" + step);
-            window.press("growth-next");
+            window.press("add-node-next");
             if (last) {
                 window.finishOperation();
                 return;
@@ -134,7 +134,7 @@ class DashboardLabTest {
                         window.keys().tabTo(field).type(secrets.remove(field));
                     }
                 }
-                return window.isEnabled("growth-next");
+                return window.isEnabled("add-node-next");
             });
         }
         throw new AssertionError("The Add node dialog does not continue. See target/lab/add-node-*.png");

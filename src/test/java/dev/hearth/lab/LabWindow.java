@@ -133,8 +133,8 @@ final class LabWindow implements AutoCloseable {
         awaitRun();
         screenshot("build");
         advanceTo(PageId.DONE);
-        await("the verification summary", () -> exists("done-proved"));
-        String summary = text("done-proved");
+        await("the verification summary", () -> exists("done-verified"));
+        String summary = text("done-verified");
         assertEquals(summary.replaceAll(".* ", ""), summary.replaceAll(" .*", ""), summary);
         advanceTo(PageId.CLUSTER);
     }

@@ -93,8 +93,8 @@ class WindowLabTest {
      */
     private void scanNetwork() {
         long start = System.nanoTime();
-        keys.tabTo("look").press(KeyCode.ENTER);
-        window.await("the network scan", () -> window.text("look-said").startsWith("Found "));
+        keys.tabTo("scan").press(KeyCode.ENTER);
+        window.await("the network scan", () -> window.text("scan-status").startsWith("Found "));
         Lab.report("network scan in the UI", Lab.secondsSince(start));
         NetworkScanResult seen = window.session().draft().occupancyProperty().get();
         for (String node : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
@@ -103,8 +103,9 @@ class WindowLabTest {
             assertFalse(device.mac().isEmpty() && device.name().isEmpty(), device::toString);
         }
         assertTrue(
-                window.text("look-said").contains(String.valueOf(seen.devices().size())),
-                () -> window.text("look-said"));
+                window.text("scan-status")
+                        .contains(String.valueOf(seen.devices().size())),
+                () -> window.text("scan-status"));
     }
 
     private void fillNodesPage() {
@@ -160,8 +161,8 @@ class WindowLabTest {
     private void takeAndRestoreSnapshot() {
         keys.tabTo("section-backups").press(KeyCode.ENTER);
         keys.tabTo("cluster-snapshot").press(KeyCode.ENTER);
-        window.await("the snapshot dialog", () -> window.exists("aftercare-dialog"));
-        keys.tabTo("aftercare-go").press(KeyCode.ENTER);
+        window.await("the snapshot dialog", () -> window.exists("maintenance-dialog"));
+        keys.tabTo("maintenance-go").press(KeyCode.ENTER);
         window.finishOperation();
         kubectl("create", "configmap", "later");
         keys.tabTo("section-backups").press(KeyCode.ENTER);
@@ -172,8 +173,8 @@ class WindowLabTest {
                         && !table.getItems().isEmpty()));
         keys.tabTo("snapshots").press(KeyCode.HOME);
         keys.tabTo("snapshot-restore").press(KeyCode.ENTER);
-        keys.tabTo("aftercare-typed").type("home");
-        keys.tabTo("aftercare-go").press(KeyCode.ENTER);
+        keys.tabTo("maintenance-typed").type("home");
+        keys.tabTo("maintenance-go").press(KeyCode.ENTER);
         window.finishOperation();
         assertFalse(kubectl("get", "configmaps", "-o", "name").contains("later"));
         window.assertHealthy("3 of 3 members healthy");

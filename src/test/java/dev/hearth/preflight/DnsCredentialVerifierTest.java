@@ -43,14 +43,14 @@ class DnsCredentialVerifierTest {
 
     @Test
     void waitsForAllServersAndRemovesRecord() throws Exception {
-        account.texts.add("somebody else's");
+        account.texts.add("unrelated record");
         Result result = verify();
         assertEquals(
                 "TXT record visible on ns1.example.com (2.0 s), ns2.example.com (5.0 s)",
                 result.evidence().english());
         assertEquals(0, result.leftovers());
         assertNull(result.splitHorizon());
-        assertEquals(List.of("somebody else's"), account.texts);
+        assertEquals(List.of("unrelated record"), account.texts);
         assertEquals(
                 "[ns1.example.com -, ns2.example.com -] [ns1.example.com (2.0 s), ns2.example.com (5.0 s)]",
                 polls.getFirst() + " " + polls.getLast());

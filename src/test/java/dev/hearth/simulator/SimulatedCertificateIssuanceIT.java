@@ -365,7 +365,7 @@ class SimulatedCertificateIssuanceIT {
         assertEquals(
                 ProblemCode.WILDCARD_RENEWAL_OVERDUE,
                 health.component(ComponentId.CERT_MANAGER).problems().getFirst().code());
-        assertTrue(health.expiringCertificates().containsKey(ClusterHealth.CertificateKind.PAGES), health::toString);
+        assertTrue(health.expiringCertificates().containsKey(ClusterHealth.CertificateKind.WILDCARD), health::toString);
         assertEquals(ClusterHealth.Level.DEGRADED, health.level(true));
         run(withRoute53(), RunEvent.Mode.DRY_RUN);
         List<RunEvent.StepWouldAct> drifted = events.stream()

@@ -36,12 +36,12 @@ public final class JGitRemoteFactory implements GitRemoteFactory {
             case GitTarget.None() -> throw new IllegalArgumentException("the plan has no Git repository");
             case GitTarget.Folder(String path) -> new LocalGitRemote(UserPaths.parse(path));
             case GitTarget.Ssh ssh ->
-                new ServerGitRemote(
+                new NetworkGitRemote(
                         ssh.url(),
                         new SshGitAuthentication(ssh, new GitSshKey(ssh, folder, secrets, deployKeyLookup), hostKeys),
                         folder.resolve("repository.git"));
             case GitTarget.Https https ->
-                new ServerGitRemote(
+                new NetworkGitRemote(
                         https.url(), new HttpsGitAuthentication(https, secrets), folder.resolve("repository.git"));
         };
     }

@@ -95,7 +95,7 @@ public final class WorkstationNetwork implements LocalNetwork {
         } catch (ConnectException e) {
             return new TcpProbeResult(TcpProbeResult.State.REFUSED, elapsedSince(start));
         } catch (IOException e) {
-            return new TcpProbeResult(TcpProbeResult.State.SILENT, null);
+            return new TcpProbeResult(TcpProbeResult.State.NO_RESPONSE, null);
         }
     }
 

@@ -47,7 +47,7 @@ public final class HealthJson {
                         .put("all", replicas.total()));
         new TreeMap<>(health.expiringCertificates())
                 .forEach((certificate, expiry) -> json.put(
-                        certificate == ClusterHealth.CertificateKind.PAGES
+                        certificate == ClusterHealth.CertificateKind.WILDCARD
                                 ? "certificate-ends"
                                 : "k3s-certificates-end",
                         expiry.toString()));

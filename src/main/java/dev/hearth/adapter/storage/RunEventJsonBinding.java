@@ -24,8 +24,8 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -55,13 +55,13 @@ final class RunEventJsonBinding {
             .addMixIn(RunEvent.class, EventFields.class)
             .addMixIn(PlannedChange.class, ChangeFields.class)
             .addMixIn(StepFact.class, FactTypes.class)
-            .addMixIn(StepEvidence.class, EvidenceFields.class)
+            .addMixIn(StepObservation.class, EvidenceFields.class)
             .addModule(new SimpleModule()
                     .addSerializer(Instant.class, ToStringSerializer.instance)
                     .addSerializer(Duration.class, ToStringSerializer.instance)
                     .addSerializer(StepId.class, ToStringSerializer.instance)
                     .addSerializer(LocalizableMessage.class, serializer(RunEventJsonBinding::writeMessage))
-                    .addSerializer(StepEvidence.class, serializer(RunEventJsonBinding::writeEvidence))
+                    .addSerializer(StepObservation.class, serializer(RunEventJsonBinding::writeEvidence))
                     .addSerializer(
                             Problem.class, serializer((problem, json) -> json.writeObject(ProblemJson.of(problem))))
                     .addDeserializer(Instant.class, deserializer(String.class, Instant::parse))
@@ -184,7 +184,7 @@ final class RunEventJsonBinding {
         }
     }
 
-    private static void writeEvidence(StepEvidence evidence, JsonGenerator json) throws IOException {
+    private static void writeEvidence(StepObservation evidence, JsonGenerator json) throws IOException {
         writeMessage(evidence.message(), json);
         json.writeObjectField("facts", evidence.facts().toArray(StepFact[]::new));
     }

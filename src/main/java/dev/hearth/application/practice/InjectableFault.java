@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** A simulated fault that lasts as long as it is enabled. Its methods are thread-safe and fast. */
 public interface InjectableFault {
-    /** Returns the kebab-case id. The text key is {@code mishap.<id>}. */
+    /** Returns the kebab-case id. The text key is {@code fault.<id>}. */
     String id();
 
     boolean isEnabled();

@@ -10,10 +10,10 @@ public enum OperationType {
     /** Runs the build plan against an existing cluster. */
     REPAIR,
     /** Adds a node, by running the build plan with that node included. */
-    GROWTH,
+    ADD_NODE,
     REMOVAL,
     UNINSTALL,
-    DRILL,
+    FAILOVER_TEST,
     KIT_CHECK,
     /** A repair that also rotates the Sealed Secrets key. */
     SEALING_KEY,
@@ -23,7 +23,7 @@ public enum OperationType {
 
     /** Returns whether a successful run means that the cluster matches its plan. */
     public boolean appliesClusterPlan() {
-        return this == BUILD || this == REPAIR || this == GROWTH || this == SEALING_KEY;
+        return this == BUILD || this == REPAIR || this == ADD_NODE || this == SEALING_KEY;
     }
 
     /** Returns the run mode. A read-only run may overlap with any other run, on this or another computer. */
@@ -31,7 +31,7 @@ public enum OperationType {
         return this == KIT_CHECK ? RunEvent.Mode.DRY_RUN : RunEvent.Mode.APPLY;
     }
 
-    /** Returns the id used in text keys ({@code run.errand.<id>}). */
+    /** Returns the id used in text keys ({@code run.operation.<id>}). */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

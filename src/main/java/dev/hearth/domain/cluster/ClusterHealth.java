@@ -106,7 +106,7 @@ public record ClusterHealth(
 
     /** The purpose of a certificate. */
     public enum CertificateKind {
-        PAGES,
+        WILDCARD,
         /** The certificates that k3s issues for its own components. */
         K3S
     }

@@ -2,9 +2,9 @@
 package dev.hearth.engine.execution;
 
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.engine.plan.ExpectedStepOutput;
 import dev.hearth.engine.plan.MissingOutputException;
 import dev.hearth.engine.plan.OutputKey;
-import dev.hearth.engine.plan.PredictedOutput;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
@@ -30,7 +30,7 @@ import java.util.concurrent.ExecutionException;
 final class SpeculativeProbe implements StepContext {
     private final Step step;
     private final StepOutputs outputs;
-    private final Map<OutputKey<?>, PredictedOutput> predictions;
+    private final Map<OutputKey<?>, ExpectedStepOutput> predictions;
     private final RunEnvironment environment;
     private final RunEvent.Mode mode;
     private final Runnable onFinished;
@@ -40,14 +40,14 @@ final class SpeculativeProbe implements StepContext {
     /** The outputs that the probe requested but that were not available. */
     private final Set<OutputKey<?>> missingOutputs = ConcurrentHashMap.newKeySet();
     /** The predicted outputs that the probe used. */
-    private final Set<PredictedOutput> usedPredictions = ConcurrentHashMap.newKeySet();
+    private final Set<ExpectedStepOutput> usedPredictions = ConcurrentHashMap.newKeySet();
 
     private final Set<StepId> reliedOn = ConcurrentHashMap.newKeySet();
 
     private SpeculativeProbe(
             Step step,
             StepOutputs outputs,
-            Map<OutputKey<?>, PredictedOutput> predictions,
+            Map<OutputKey<?>, ExpectedStepOutput> predictions,
             RunEnvironment environment,
             RunEvent.Mode mode,
             Runnable onFinished) {
@@ -69,7 +69,7 @@ final class SpeculativeProbe implements StepContext {
     static SpeculativeProbe start(
             Step step,
             StepOutputs outputs,
-            Map<OutputKey<?>, PredictedOutput> predictions,
+            Map<OutputKey<?>, ExpectedStepOutput> predictions,
             RunEnvironment environment,
             RunEvent.Mode mode,
             Runnable onFinished) {
@@ -153,7 +153,7 @@ final class SpeculativeProbe implements StepContext {
         if (known.isPresent()) {
             return known;
         }
-        PredictedOutput prediction = predictions.get(key);
+        ExpectedStepOutput prediction = predictions.get(key);
         if (prediction == null) {
             missingOutputs.add(key);
             throw new MissingOutputException(key);

@@ -2,9 +2,9 @@
 package dev.hearth.engine.execution;
 
 import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ExpectedStepOutput;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.plan.PredictedOutput;
 import dev.hearth.engine.plan.StepOutputs;
 import dev.hearth.engine.state.RunLimits;
 import dev.hearth.engine.state.RunState;
@@ -40,7 +40,7 @@ final class SpeculativeProbeScheduler {
      * Predicted outputs, from local data or from earlier speculative probes. They let probes run without waiting for
      * each other.
      */
-    private final Map<OutputKey<?>, PredictedOutput> predictions = new ConcurrentHashMap<>();
+    private final Map<OutputKey<?>, ExpectedStepOutput> predictions = new ConcurrentHashMap<>();
 
     private boolean stopped;
 

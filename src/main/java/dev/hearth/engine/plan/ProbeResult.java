@@ -3,8 +3,8 @@ package dev.hearth.engine.plan;
 
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import java.util.List;
 
@@ -14,9 +14,9 @@ import java.util.List;
  */
 public sealed interface ProbeResult {
     /** The target is in the desired state. */
-    record Satisfied(StepOutputs outputs, StepEvidence evidence) implements ProbeResult {
+    record Satisfied(StepOutputs outputs, StepObservation evidence) implements ProbeResult {
         public Satisfied(StepOutputs outputs, LocalizableMessage evidence) {
-            this(outputs, StepEvidence.of(evidence));
+            this(outputs, StepObservation.of(evidence));
         }
     }
 
@@ -69,7 +69,7 @@ public sealed interface ProbeResult {
     }
 
     static ProbeResult satisfied(LocalizableMessage evidence, StepFact... facts) {
-        return new Satisfied(StepOutputs.none(), StepEvidence.of(evidence, facts));
+        return new Satisfied(StepOutputs.none(), StepObservation.of(evidence, facts));
     }
 
     static ProbeResult needed(LocalizableMessage reason, PlannedChange... changes) {

@@ -19,7 +19,7 @@ public interface Step {
     ProbeResult probe(StepContext context) throws ProblemException, InterruptedException;
 
     /** Returns the outputs that can be predicted from local data without any remote call. It must return quickly. */
-    default List<PredictedOutput> predictedOutputs() {
+    default List<ExpectedStepOutput> predictedOutputs() {
         return List.of();
     }
 

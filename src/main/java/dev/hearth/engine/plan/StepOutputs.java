@@ -47,9 +47,9 @@ public final class StepOutputs {
     }
 
     /** Returns these outputs as predictions for speculative probes that run before the producing step. */
-    public Stream<PredictedOutput> asPredictions() {
+    public Stream<ExpectedStepOutput> asPredictions() {
         return values.entrySet().stream()
-                .map(entry -> new PredictedOutput(entry.getKey(), entry.getValue(), entry.getValue()::equals));
+                .map(entry -> new ExpectedStepOutput(entry.getKey(), entry.getValue(), entry.getValue()::equals));
     }
 
     @Override

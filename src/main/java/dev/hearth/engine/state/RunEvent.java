@@ -2,7 +2,7 @@
 package dev.hearth.engine.state;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -34,7 +34,7 @@ public sealed interface RunEvent {
 
     record StepProbing(StepId step) implements StepEvent {}
 
-    record StepSatisfied(StepId step, StepEvidence evidence) implements StepEvent {}
+    record StepSatisfied(StepId step, StepObservation evidence) implements StepEvent {}
 
     /**
      * A dry run found that the step would make changes. {@code drifted} means that its target was in the desired state
@@ -116,7 +116,7 @@ public sealed interface RunEvent {
         }
     }
 
-    record StepDone(StepId step, StepEvidence evidence, Duration duration) implements StepEvent {}
+    record StepDone(StepId step, StepObservation evidence, Duration duration) implements StepEvent {}
 
     record StepFailed(StepId step, Problem problem) implements StepEvent {}
 

@@ -2,7 +2,7 @@
 package dev.hearth.engine.state;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -26,7 +26,7 @@ public record StepState(
         Work work,
         Progress progress,
         Poll poll,
-        StepEvidence evidence,
+        StepObservation evidence,
         @Nullable Problem failure,
         @Nullable StepId rootFailure,
         @Nullable Instant started,
@@ -39,7 +39,7 @@ public record StepState(
             new Work(0, LocalizableMessage.EMPTY, List.of(), false, ""),
             new Progress(0, LocalizableMessage.EMPTY),
             new Poll(0, LocalizableMessage.EMPTY, LocalizableMessage.EMPTY, Duration.ZERO),
-            StepEvidence.NONE,
+            StepObservation.NONE,
             null,
             null,
             null,
@@ -218,7 +218,7 @@ public record StepState(
                 status, work, updated, poll, evidence, failure, rootFailure, started, ended, completedPermille);
     }
 
-    private StepState withEvidence(StepEvidence newEvidence) {
+    private StepState withEvidence(StepObservation newEvidence) {
         return new StepState(
                 status, work, progress, poll, newEvidence, failure, rootFailure, started, ended, completedPermille);
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,8 +38,8 @@ public final class UnfinishedRuns {
      *
      * @param entries the entries of one journal
      */
-    public static Map<StepId, StepEvidence> completedSteps(Iterable<JournalEntry> entries) {
-        Map<StepId, StepEvidence> evidenceByStep = new HashMap<>();
+    public static Map<StepId, StepObservation> completedSteps(Iterable<JournalEntry> entries) {
+        Map<StepId, StepObservation> evidenceByStep = new HashMap<>();
         for (JournalEntry entry : entries) {
             switch (entry.event()) {
                 case RunEvent.StepSatisfied satisfied -> evidenceByStep.put(satisfied.step(), satisfied.evidence());

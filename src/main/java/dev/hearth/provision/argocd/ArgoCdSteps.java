@@ -57,7 +57,7 @@ public final class ArgoCdSteps {
                         1,
                         1,
                         LocalizableMessage.verbatim(ArgoCdManifests.INITIAL_PASSWORD.toString()),
-                        Edge.hard(PlatformStepIds.ARGO_CD, "welcome")),
+                        Edge.hard(PlatformStepIds.ARGO_CD, "admin-password")),
                 PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
                 spec,
                 ports));
@@ -136,7 +136,7 @@ public final class ArgoCdSteps {
                 3,
                 3,
                 LocalizableMessage.verbatim("https://" + platform.host(ArgoCdManifests.HOST) + "/"),
-                Edge.hard(PlatformStepIds.ARGO_CD, "serves"),
+                Edge.hard(PlatformStepIds.ARGO_CD, "argocd-server"),
                 Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
         return List.of(

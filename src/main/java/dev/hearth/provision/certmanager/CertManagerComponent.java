@@ -115,7 +115,7 @@ public final class CertManagerComponent implements Component {
                 validity,
                 problems,
                 true,
-                overdue.isPresent() ? Map.of(ClusterHealth.CertificateKind.PAGES, overdue.get()) : Map.of());
+                overdue.isPresent() ? Map.of(ClusterHealth.CertificateKind.WILDCARD, overdue.get()) : Map.of());
     }
 
     private static Problem wildcardNotReady(String reason) {

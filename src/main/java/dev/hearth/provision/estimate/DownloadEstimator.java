@@ -130,7 +130,7 @@ public final class DownloadEstimator {
         for (int i = 0; i < ATTEMPTS; i++) {
             LocalNetwork.TcpProbeResult reach =
                     network.probeTcp(node.address(), node.access().port(), TIMEOUT);
-            if (reach.state() == LocalNetwork.TcpProbeResult.State.SILENT) {
+            if (reach.state() == LocalNetwork.TcpProbeResult.State.NO_RESPONSE) {
                 return best;
             }
             Duration roundTrip = Objects.requireNonNullElse(reach.rtt(), TIMEOUT);

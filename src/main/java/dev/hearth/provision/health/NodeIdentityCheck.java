@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Checks that the planned hosts still belong to the cluster. Without this check, a run would skip a host that no longer
- * belongs to it and go on to change the others.
+ * belongs to it and then change the others.
  */
 public final class NodeIdentityCheck {
     private NodeIdentityCheck() {}

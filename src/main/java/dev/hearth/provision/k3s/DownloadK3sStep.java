@@ -4,8 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -60,7 +60,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
     @Override
     public StepInfo info() {
         Stream<Edge> running =
-                spec.isAdopted() ? Stream.of(Edge.hard(StepIds.DETECT_CLUSTER, "standing")) : Stream.empty();
+                spec.isAdopted() ? Stream.of(Edge.hard(StepIds.DETECT_CLUSTER, "cluster-detected")) : Stream.empty();
         return StepInfos.onCluster(
                 StepIds.DOWNLOAD_K3S,
                 "downloads",
@@ -100,7 +100,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         return changes.isEmpty()
                 ? new ProbeResult.Satisfied(
                         outputs,
-                        StepEvidence.of(
+                        StepObservation.of(
                                 LocalizableMessage.clauses(evidence), new StepFact.CachedBinaries(cachedArchitectures)))
                 : new ProbeResult.Needed(LocalizableMessage.verbatim("k3s " + release.version()), changes);
     }

@@ -9,8 +9,8 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ExpectedStepOutput;
 import dev.hearth.engine.plan.PlannedChange;
-import dev.hearth.engine.plan.PredictedOutput;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -68,11 +68,11 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
      * as long as the CA is the same.
      */
     @Override
-    public List<PredictedOutput> predictedOutputs() {
+    public List<ExpectedStepOutput> predictedOutputs() {
         try {
             Secret stored = ports.kubeconfigs().load(ports.kubeconfig());
             return findCaData(stored)
-                    .map(caData -> PredictedOutput.of(
+                    .map(caData -> ExpectedStepOutput.of(
                             OutputKeys.KUBECONFIG,
                             stored,
                             actual -> findCaData(actual).equals(Optional.of(caData))))

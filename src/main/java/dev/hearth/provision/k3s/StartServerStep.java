@@ -56,7 +56,7 @@ final class StartServerStep implements Step, ScriptExportable {
     @Override
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(
-                List.of(Edge.hard(StepIds.DETECT_CLUSTER, "standing"), firstServerEdge(spec.firstServer())));
+                List.of(Edge.hard(StepIds.DETECT_CLUSTER, "cluster-detected"), firstServerEdge(spec.firstServer())));
         spec.servers().stream().skip(1).forEach(server -> edges.add(Edge.ordering(StepIds.facts(server), "facts")));
         return StepInfos.onCluster(
                 StepIds.START_SERVER,

@@ -66,7 +66,7 @@ final class UploadK3sStep implements Step, ScriptExportable {
         List<Edge> edges = new ArrayList<>(List.of(
                 Edge.hard(StepIds.DOWNLOAD_K3S, "file"),
                 Edge.hard(StepIds.facts(node), "facts"),
-                Edge.hard(StepIds.DETECT_CLUSTER, "standing")));
+                Edge.hard(StepIds.DETECT_CLUSTER, "cluster-detected")));
         NodeSpec first = spec.firstServer();
         // Upload to the first server before the other nodes, because they all have to wait for that server.
         if (!node.equals(first) && !first.adopted()) {

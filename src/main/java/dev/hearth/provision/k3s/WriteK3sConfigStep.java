@@ -55,7 +55,7 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
         List<Edge> edges = List.of(
                 facts,
                 node.equals(spec.firstServer())
-                        ? Edge.hard(StepIds.DETECT_CLUSTER, "standing")
+                        ? Edge.hard(StepIds.DETECT_CLUSTER, "cluster-detected")
                         : Edge.hard(StepIds.CREDENTIALS, "token"));
         return StepInfos.onNode(
                 StepIds.config(node),

@@ -46,7 +46,7 @@ public final class RemediationSteps {
                     ? List.of()
                     : step.info().edges().stream()
                             .flatMap(edge -> remediationIds.getOrDefault(edge.dependency(), List.of()).stream()
-                                    .map(remediation -> new Edge(remediation, edge.strength(), "mended")))
+                                    .map(remediation -> new Edge(remediation, edge.strength(), "remediated")))
                             .toList();
             all.add(edges.isEmpty() ? step : new AwaitRemediationStep(step, edges));
         }

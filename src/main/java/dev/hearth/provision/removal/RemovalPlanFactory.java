@@ -90,7 +90,7 @@ public final class RemovalPlanFactory {
         }
         steps.add(new ClearLocalStateStep(
                 spec.nodes().stream()
-                        .map(node -> Edge.hard(RemovalStepIds.uninstall(node), "gone"))
+                        .map(node -> Edge.hard(RemovalStepIds.uninstall(node), "uninstalled"))
                         .toList(),
                 localState));
         return Plan.of(steps, true);

@@ -36,8 +36,8 @@ final class UpdatePlanFileStep implements Step {
                 RetryPolicy.immediate(inventory.location()),
                 List.of(
                         Edge.hard(RemovalStepIds.DELETE_NODE, "member"),
-                        Edge.ordering(StepIds.VERIFY, "whole"),
-                        Edge.ordering(RemovalStepIds.FIREWALL_RULES, "closed"),
+                        Edge.ordering(StepIds.VERIFY, "removal-verified"),
+                        Edge.ordering(RemovalStepIds.FIREWALL_RULES, "firewall-closed"),
                         Edge.hard(RemovalStepIds.uninstall(departing), "cleaned")));
     }
 

@@ -40,7 +40,7 @@ final class RemoveRestoreMarkersStep implements Step {
                 SnapshotStepIds.REMOVE_MARKERS,
                 SnapshotStepIds.COMPONENT,
                 RetryPolicy.immediate(K3sPaths.RESTORE_MARKER),
-                List.of(Edge.hard(StepIds.VERIFY, "whole-again")));
+                List.of(Edge.hard(StepIds.VERIFY, "restore-verified")));
     }
 
     @Override

@@ -2,8 +2,8 @@
 package dev.hearth.provision.step;
 
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ExpectedStepOutput;
 import dev.hearth.engine.plan.PlannedChange;
-import dev.hearth.engine.plan.PredictedOutput;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
@@ -26,7 +26,7 @@ public abstract class DelegatingStep implements Step, ScriptExportable {
     }
 
     @Override
-    public List<PredictedOutput> predictedOutputs() {
+    public List<ExpectedStepOutput> predictedOutputs() {
         return delegate.predictedOutputs();
     }
 

@@ -44,10 +44,10 @@ public final class SimulatedNetwork implements LocalNetwork {
                     ? TcpProbeResult.State.OPEN
                     : world.resolveMac(address, now).isPresent()
                             ? TcpProbeResult.State.REFUSED
-                            : TcpProbeResult.State.SILENT;
+                            : TcpProbeResult.State.NO_RESPONSE;
         });
-        world.sleep(state == TcpProbeResult.State.SILENT ? timeout : ROUND_TRIP);
-        return new TcpProbeResult(state, state == TcpProbeResult.State.SILENT ? null : ROUND_TRIP);
+        world.sleep(state == TcpProbeResult.State.NO_RESPONSE ? timeout : ROUND_TRIP);
+        return new TcpProbeResult(state, state == TcpProbeResult.State.NO_RESPONSE ? null : ROUND_TRIP);
     }
 
     @Override

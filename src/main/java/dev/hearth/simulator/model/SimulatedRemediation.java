@@ -80,7 +80,7 @@ final class SimulatedRemediation {
     Optional<CommandResult> execute(RemoteCommand command, Instant now) {
         List<String> args = command.arguments();
         return switch (command.name()) {
-            case "mend-look" -> Optional.of(new CommandResult(0, survey(args.getFirst()), ""));
+            case "remediation-status" -> Optional.of(new CommandResult(0, survey(args.getFirst()), ""));
             case "drop-address" ->
                 Optional.of(clearFault(
                         SimulatedFault.OLD_VIP, now, "RTNETLINK answers: Cannot assign requested address\n"));

@@ -66,7 +66,7 @@ final class AdminPasswordCard extends VBox {
 
     private List<Node> contentFor(AdminPasswordViewModel.State state) {
         return switch (state.phase()) {
-            case UNKNOWN -> List.of(message("done.password.looking", "h-muted"));
+            case UNKNOWN -> List.of(message("done.password.loading", "h-muted"));
             case NONE -> List.of(message(model.login().textKey(".none"), "h-muted"));
             case STORED ->
                 List.of(

@@ -81,7 +81,7 @@ final class KubeconfigCard extends VBox {
 
     private Node mergeControls(MergeState state) {
         return switch (state) {
-            case UNKNOWN -> Labels.wrapping(texts.get("done.merge.looking"), "h-muted", "h-small");
+            case UNKNOWN -> Labels.wrapping(texts.get("done.merge.reading"), "h-muted", "h-small");
             case OFFERED ->
                 Buttons.withHelp(
                         button("done-merge-ask", "done.merge", Icon.ADD, model::requestMerge),

@@ -24,7 +24,7 @@ final class WebUiCard extends VBox {
             AccessViewModel model,
             DesktopIntegration desktop) {
         Texts texts = model.texts();
-        Card card = new Card(Icon.LINK, texts.get("done.pages"));
+        Card card = new Card(Icon.LINK, texts.get("done.web-uis"));
         card.setSpacing(9);
         for (WebUiLinks.Link link : webUis.links()) {
             String title = texts.get("done.link." + link.key(), Map.of("name", link.name()));
@@ -46,21 +46,21 @@ final class WebUiCard extends VBox {
         if (webUis.privateCa()) {
             card.getChildren()
                     .addAll(
-                            new IconText(Icon.CERTIFICATE, "h-accent", texts.get("done.authority"), "h-small"),
+                            new IconText(Icon.CERTIFICATE, "h-accent", texts.get("done.ca"), "h-small"),
                             Buttons.withHelp(
                                     Buttons.of(
-                                            "done-authority-save",
+                                            "done-ca-save",
                                             Icon.SAVE,
-                                            texts.get("done.authority.save"),
+                                            texts.get("done.ca.save"),
                                             () -> desktop.chooseSaveFile(
-                                                            texts.get("done.authority.title"), spec.name() + "-ca.crt")
+                                                            texts.get("done.ca.title"), spec.name() + "-ca.crt")
                                                     .ifPresent(model::saveCaCertificate)),
-                                    texts.get("help.done-authority-save")),
-                            new AsyncStatusRows("done-authority-saved", texts.get("done.authority.saving"), texts)
+                                    texts.get("help.done-ca-save")),
+                            new AsyncStatusRows("done-ca-saved", texts.get("done.ca.saving"), texts)
                                     .bindTo(
                                             model.caExportProperty(),
-                                            file -> Optional.of(texts.get(
-                                                    "done.authority.saved", Map.of("file", file.toString())))));
+                                            file -> Optional.of(
+                                                    texts.get("done.ca.saved", Map.of("file", file.toString())))));
         }
         getChildren().add(card);
     }

@@ -54,8 +54,8 @@ public final class ClusterImportDialog {
                 .flatMap(running ->
                         clusterImport.hostKeyCheck().promptProperty().map(question -> running && question.isEmpty())));
         String prefix = view.keyPrefix();
-        cancelButton = Buttons.of(prefix + "-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), cancel);
-        backButton = Buttons.of(prefix + "-back", Icon.BACK, texts.get("growth.back"), view.viewModel()::back);
+        cancelButton = Buttons.of(prefix + "-cancel", Icon.CANCELLED, texts.get("maintenance.cancel"), cancel);
+        backButton = Buttons.of(prefix + "-back", Icon.BACK, texts.get("add-node.back"), view.viewModel()::back);
         nextButton =
                 Buttons.of(prefix + "-next", Icon.SEARCH, texts.get(prefix + ".ask"), this::advance, Styles.ACCENT);
         problems.setId(prefix + "-problems");

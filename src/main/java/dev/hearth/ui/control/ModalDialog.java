@@ -33,7 +33,7 @@ public final class ModalDialog extends StackPane {
         this.overlay = new DialogOverlay(card);
         this.initialFocus = initialFocus;
         setId(id);
-        getStyleClass().add("h-veil");
+        getStyleClass().add("h-overlay");
         setAccessibleRole(AccessibleRole.DIALOG);
         if (card instanceof Card titled) {
             accessibleTextProperty().bind(titled.title().textProperty());

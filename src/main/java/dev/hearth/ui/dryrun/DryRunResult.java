@@ -3,7 +3,7 @@ package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.WellKnownStepIds;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -32,7 +32,7 @@ import java.util.TreeMap;
  */
 public record DryRunResult(
         int probedCount,
-        Map<StepId, StepEvidence> satisfied,
+        Map<StepId, StepObservation> satisfied,
         SortedMap<Integer, List<PlannedChange>> changesByStep,
         Map<String, Map<String, List<PlannedChange>>> changes,
         Map<StepId, Problem> failed) {
@@ -59,7 +59,7 @@ public record DryRunResult(
     public DryRunResult with(RunEvent event, PreparedPlan prepared) {
         return switch (event) {
             case RunEvent.StepSatisfied satisfiedEvent -> {
-                Map<StepId, StepEvidence> all = new LinkedHashMap<>(satisfied);
+                Map<StepId, StepObservation> all = new LinkedHashMap<>(satisfied);
                 all.put(satisfiedEvent.step(), satisfiedEvent.evidence());
                 yield new DryRunResult(probedCount + 1, Map.copyOf(all), changesByStep, changes, this.failed);
             }
@@ -93,7 +93,7 @@ public record DryRunResult(
     }
 
     /** Returns the evidence that a step is up to date, or empty if the step has not been probed or has work to do. */
-    public Optional<StepEvidence> evidence(String step) {
+    public Optional<StepObservation> evidence(String step) {
         return Optional.ofNullable(satisfied.get(StepId.of(step)));
     }
 

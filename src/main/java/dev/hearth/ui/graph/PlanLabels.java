@@ -41,7 +41,7 @@ public final class PlanLabels {
      * mean that the step itself was run and failed.
      */
     public static PlanLabels forDryRun(Texts texts) {
-        return new PlanLabels(texts, "status.unseen", "status.problem");
+        return new PlanLabels(texts, "status.unknown", "status.problem");
     }
 
     public Texts texts() {
@@ -155,12 +155,12 @@ public final class PlanLabels {
      * @param cause the title of the problem that appears to stall it
      */
     public String stalled(String cause) {
-        return texts.get("status.hindered", Map.of("cause", cause));
+        return texts.get("status.stalled-by", Map.of("cause", cause));
     }
 
     /** Like {@link #stalled}, as a single word. */
     public String stalledShort() {
-        return texts.get("status.held");
+        return texts.get("status.stalled");
     }
 
     /**

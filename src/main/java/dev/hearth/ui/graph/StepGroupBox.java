@@ -78,8 +78,9 @@ final class StepGroupBox extends Region {
         stateText.getStyleClass().addAll("text", "graph-state");
         componentIcon = StatusStyle.groupIcon(group.component()).create("graph-component");
         toggleButton = new ToggleControl(
-                expanded ? Icon.COLLAPSE : Icon.EXPAND, labels.texts().get(expanded ? "graph.fold" : "graph.unfold"));
-        toggleButton.setId("graph-fold-" + group.index());
+                expanded ? Icon.COLLAPSE : Icon.EXPAND,
+                labels.texts().get(expanded ? "graph.collapse" : "graph.expand"));
+        toggleButton.setId("graph-toggle-" + group.index());
         getChildren().addAll(componentIcon, title, statusIcon, stateText, toggleButton);
         for (int step : group.steps()) {
             statuses.add(StepStatus.WAITING);
@@ -139,7 +140,7 @@ final class StepGroupBox extends Region {
 
         ToggleControl(Icon icon, String name) {
             super(icon.create());
-            getStyleClass().add("graph-fold");
+            getStyleClass().add("graph-toggle");
             setAccessibleRole(AccessibleRole.BUTTON);
             setAccessibleText(name);
             setOnMouseClicked(click -> {

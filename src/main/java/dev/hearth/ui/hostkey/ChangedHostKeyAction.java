@@ -69,7 +69,7 @@ public final class ChangedHostKeyAction {
                 styleClasses);
         Buttons.withHelp(button, texts.get("help.host-key-compare"));
         button.setMinWidth(Region.USE_PREF_SIZE);
-        button.textProperty().bind(busyShown.map(busy -> texts.get(busy ? "host-key.asking" : "host-key.compare")));
+        button.textProperty().bind(busyShown.map(busy -> texts.get(busy ? "host-key.fetching" : "host-key.compare")));
         button.visibleProperty()
                 .bind(problems.map(current -> current.stream().anyMatch(ChangedHostKeyAction::isHostKeyChanged)));
         button.managedProperty().bind(button.visibleProperty());

@@ -84,7 +84,7 @@ public final class HostKeyDialog {
                 keys,
                 Labels.wrapping(texts.get(prefix + ".how", values), "h-muted", "h-small"),
                 confirmation);
-        card.getStyleClass().add("h-trouble");
+        card.getStyleClass().add("h-error-card");
         return withButtons(card, prompt, trustButton);
     }
 

@@ -66,9 +66,9 @@ public final class MembersCard extends VBox {
 
     private String statusText(ClusterNodeWatch.State state) {
         return state.needsSecret()
-                ? texts.get("members.live.withheld")
+                ? texts.get("members.live.secret-needed")
                 : state.unreachableSince()
-                        .map(since -> texts.get("members.live.silent", Map.of("time", TIME.format(since))))
+                        .map(since -> texts.get("members.live.unreachable", Map.of("time", TIME.format(since))))
                         .orElseGet(() -> texts.get("members.live"));
     }
 }

@@ -168,7 +168,7 @@ public final class StepDetailPane extends UncachedScrollPane {
             card.getChildren()
                     .add(new VBox(
                             1,
-                            label(texts().get("run.problem.said"), "run-fact-name"),
+                            label(texts().get("run.problem.output"), "run-fact-name"),
                             label(rawOutput, "h-mono", "h-small")));
         }
     }

@@ -18,7 +18,7 @@ enum MapColourRole {
     POOL,
     TRAEFIK,
     CONFLICT,
-    ANSWERS,
+    IN_USE,
     ON_OWNER,
     ON_FREE,
     ON_DHCP,

@@ -83,7 +83,7 @@ final class MapPainter {
                         + (numbered ? geometry.cellHeight() - size - 1 : (geometry.cellHeight() - size) / 2);
                 graphics.setFill(palette.colour(map.owner(index)
                         .map(owner -> MapColourRole.of(owner.kind()).foreground())
-                        .orElse(MapColourRole.ANSWERS)));
+                        .orElse(MapColourRole.IN_USE)));
                 graphics.fillOval(x, y, size, size);
             }
         }

@@ -25,7 +25,8 @@ final class AboutDialog {
                 "Java " + Runtime.version(),
                 "JavaFX " + System.getProperty("javafx.version"),
                 System.getProperty("os.name") + " " + System.getProperty("os.arch"));
-        Button closeButton = Buttons.of("about-close", Icon.CHECK, texts.get("aftercare.close"), close, Styles.ACCENT);
+        Button closeButton =
+                Buttons.of("about-close", Icon.CHECK, texts.get("maintenance.close"), close, Styles.ACCENT);
         Card card = new Card(
                 Icon.HEARTH,
                 texts.get("about.title", Map.of("version", HearthVersion.current())),

@@ -30,7 +30,8 @@ final class ProblemDialog {
 
     static ModalDialog of(Problem problem, Texts texts, DesktopIntegration desktop, Runnable close) {
         ProblemText text = ProblemText.of(problem, texts);
-        Button continueButton = Buttons.of("problem-go-on", Icon.RUN, texts.get("fault.go-on"), close, Styles.ACCENT);
+        Button continueButton =
+                Buttons.of("problem-continue", Icon.RUN, texts.get("error.continue"), close, Styles.ACCENT);
         HBox buttons = new HBox(8, Labels.spacer(), continueButton);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         Card card = new Card(Icon.ERROR, text.title())
@@ -44,19 +45,19 @@ final class ProblemDialog {
                 .ifPresent(file -> {
                     card.getChildren()
                             .add(new CopyableTextField(
-                                    "problem-report", texts.get("fault.report"), file.toString(), texts));
+                                    "problem-report", texts.get("error.report"), file.toString(), texts));
                     buttons.getChildren()
                             .add(
                                     1,
                                     Buttons.of(
                                             "problem-folder",
                                             Icon.OPEN,
-                                            texts.get("fault.folder"),
+                                            texts.get("error.folder"),
                                             () -> desktop.openFolder(Objects.requireNonNull(file.getParent()))));
                 });
         card.getChildren().addAll(Labels.wrapping(text.fix(), "h-fix"), buttons);
         card.setSpacing(14);
-        card.getStyleClass().add("h-trouble");
+        card.getStyleClass().add("h-error-card");
         return new ModalDialog("problem-dialog", card, continueButton, close);
     }
 }

@@ -63,11 +63,11 @@ final class UnsavedChangesGuard {
         ProblemText text = ProblemText.of(problem, texts);
         Button keepOpen = Buttons.of("unsaved-keep", Icon.BACK, texts.get("unsaved.keep"), root::hide);
         Button saveElsewhere =
-                Buttons.of("unsaved-elsewhere", Icon.SAVE, texts.get("unsaved.elsewhere"), () -> saveToFile(close));
+                Buttons.of("unsaved-save-as", Icon.SAVE, texts.get("unsaved.save-as"), () -> saveToFile(close));
         Button retry = Buttons.of(
-                "unsaved-again",
+                "unsaved-retry",
                 Icon.RETRY,
-                texts.get("unsaved.again"),
+                texts.get("unsaved.retry"),
                 () -> {
                     root.hide();
                     if (mayClose(close)) {
@@ -75,8 +75,8 @@ final class UnsavedChangesGuard {
                     }
                 },
                 Styles.ACCENT);
-        Button discard =
-                Buttons.of("unsaved-lose", Icon.REMOVE, texts.get("unsaved.lose"), close, Styles.FLAT, Styles.DANGER);
+        Button discard = Buttons.of(
+                "unsaved-discard", Icon.REMOVE, texts.get("unsaved.discard"), close, Styles.FLAT, Styles.DANGER);
         FlowPane buttons = new FlowPane(8, 8, discard, keepOpen, saveElsewhere, retry);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         Card card = new Card(Icon.ERROR, texts.get("unsaved.title"))
@@ -84,7 +84,7 @@ final class UnsavedChangesGuard {
         card.getChildren().addAll(ProblemViews.description(text, texts));
         card.getChildren().addAll(Labels.wrapping(text.fix(), "h-fix"), buttons);
         card.setSpacing(14);
-        card.getStyleClass().add("h-trouble");
+        card.getStyleClass().add("h-error-card");
         return new ModalDialog("unsaved-dialog", card, retry, root::hide);
     }
 
@@ -93,7 +93,7 @@ final class UnsavedChangesGuard {
         environment
                 .desktop()
                 .chooseSaveFile(
-                        environment.texts().get("unsaved.elsewhere.title"),
+                        environment.texts().get("unsaved.save-as.title"),
                         (name.isEmpty() ? "cluster" : name) + ".hearth.yaml")
                 .ifPresent(file -> environment.background().execute(() -> onSaveResult(writePlanFile(file), close)));
     }

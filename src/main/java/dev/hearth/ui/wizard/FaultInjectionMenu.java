@@ -61,7 +61,7 @@ final class FaultInjectionMenu {
     }
 
     Menu menu() {
-        Menu menu = new Menu(texts.get("mishap.menu"), Icon.WRENCH.create());
+        Menu menu = new Menu(texts.get("fault.menu"), Icon.WRENCH.create());
         menu.setId(idPrefix);
         menu.getItems().setAll(items());
         menu.addEventHandler(Menu.ON_SHOWING, event -> menu.getItems().forEach(this::refreshItem));
@@ -87,7 +87,7 @@ final class FaultInjectionMenu {
                     .filter(fault -> group.faults().contains(fault.id()))
                     .toList();
             ungrouped.removeAll(faults);
-            Menu submenu = new Menu(texts.get("mishap.group." + group.id()));
+            Menu submenu = new Menu(texts.get("fault.group." + group.id()));
             submenu.setId(idPrefix + "-group-" + group.id());
             faults.forEach(fault -> submenu.getItems().add(item(fault)));
             items.add(submenu);
@@ -107,7 +107,7 @@ final class FaultInjectionMenu {
     }
 
     private String label(InjectableFault fault) {
-        String key = "mishap." + fault.id();
+        String key = "fault." + fault.id();
         return texts.get(texts.has(key + ".short") ? key + ".short" : key);
     }
 

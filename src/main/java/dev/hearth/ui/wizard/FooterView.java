@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 
 /** The wizard's footer, with the progress, the number of problems on the page, and the Back and Next buttons. */
 final class FooterView extends HBox {
-    private static final String MUTED_STYLE = "h-calm";
+    private static final String MUTED_STYLE = "h-neutral";
     private final WizardViewModel model;
     private final Texts texts;
     private final ProgressBar progress = new ProgressBar(0);
@@ -65,7 +65,7 @@ final class FooterView extends HBox {
         int count = model.stepIds().size();
         progress.setProgress(count == 0 ? 0 : (double) number / count);
         position.setText(
-                texts.get("footer.place", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));
+                texts.get("footer.position", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));
         progress.setAccessibleText(position.getText());
         PageModel page = model.currentPage();
         problems.show(model.visibleProblems(), page.problems().getValue().isEmpty());

@@ -13,9 +13,9 @@ public enum PageStatus {
     /** Input on an earlier page has changed since the last visit. The page's own input is kept. */
     STALE,
     /** Only secrets of an existing cluster are missing. They are requested when they are needed. */
-    ASKED,
+    SECRETS_MISSING,
     /** The user has opted out of what this page configures. */
-    LEFT_OUT;
+    SKIPPED;
 
     /** Returns the id used in text keys ({@code step.state.<id>}) and style classes. */
     public String id() {

@@ -24,14 +24,14 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 final class PracticeGuide {
     /** The phase of the scenario. */
     enum Phase {
-        BEGIN,
-        CHOSEN,
-        NAMED,
-        MENDED,
+        NOT_STARTED,
+        FAULT_INJECTED,
+        FAULT_DETECTED,
+        FAULT_CLEARED,
         /** The cluster is built and has no problems. */
-        STANDS,
-        /** Like {@link #STANDS}, after the spare machine has been added. */
-        GROWN
+        CLUSTER_RUNNING,
+        /** Like {@link #CLUSTER_RUNNING}, after the spare machine has been added. */
+        NODE_ADDED
     }
 
     private static final int SIMULATED_MACHINES = 4;
@@ -49,7 +49,7 @@ final class PracticeGuide {
     private final DraftModel draft;
     private final WizardViewModel wizard;
     private final ReadOnlyObjectWrapper<State> state =
-            new ReadOnlyObjectWrapper<>(new State(Phase.BEGIN, Optional.empty(), Optional.empty()));
+            new ReadOnlyObjectWrapper<>(new State(Phase.NOT_STARTED, Optional.empty(), Optional.empty()));
     /** The faults in the order in which they were enabled, each with the problems that existed before it. */
     private final SequencedMap<InjectableFault, Set<Problem>> problemsBeforeFault = new LinkedHashMap<>();
 
@@ -106,9 +106,10 @@ final class PracticeGuide {
         }
         fault.setEnabled(enabled, draft.get());
         if (enabled) {
-            state.set(new State(Phase.CHOSEN, Optional.of(fault), Optional.empty()));
+            state.set(new State(Phase.FAULT_INJECTED, Optional.of(fault), Optional.empty()));
         } else if (activeFaultCount() == 0) {
-            state.set(new State(Phase.MENDED, state.get().fault(), state.get().reportedProblem()));
+            state.set(new State(
+                    Phase.FAULT_CLEARED, state.get().fault(), state.get().reportedProblem()));
         } else {
             update();
         }
@@ -147,20 +148,22 @@ final class PracticeGuide {
             Optional<Problem> firstProblem =
                     wizard.currentPage().problems().getValue().stream().findFirst();
             if (firstProblem.isEmpty() || current.fault().isEmpty()) {
-                Phase running = draft.get().nodes().size() < SIMULATED_MACHINES ? Phase.STANDS : Phase.GROWN;
-                state.set(new State(firstProblem.isEmpty() ? running : Phase.NAMED, Optional.empty(), firstProblem));
+                Phase running =
+                        draft.get().nodes().size() < SIMULATED_MACHINES ? Phase.CLUSTER_RUNNING : Phase.NODE_ADDED;
+                state.set(new State(
+                        firstProblem.isEmpty() ? running : Phase.FAULT_DETECTED, Optional.empty(), firstProblem));
                 return;
             }
         }
-        if (current.phase() == Phase.MENDED
+        if (current.phase() == Phase.FAULT_CLEARED
                 && current.reportedProblem()
                         .filter(earlier -> problems().noneMatch(earlier::equals))
                         .isPresent()) {
             // The fault was cleared and its problem is no longer reported, so the scenario starts over.
-            state.set(new State(Phase.BEGIN, Optional.empty(), Optional.empty()));
+            state.set(new State(Phase.NOT_STARTED, Optional.empty(), Optional.empty()));
             return;
         }
-        if (current.fault().isEmpty() || current.phase() == Phase.MENDED) {
+        if (current.fault().isEmpty() || current.phase() == Phase.FAULT_CLEARED) {
             return;
         }
         Optional<Map.Entry<InjectableFault, Set<Problem>>> newest =
@@ -175,9 +178,11 @@ final class PracticeGuide {
                             && !newest.get().getValue().contains(problem))
                     .findFirst();
             state.set(new State(
-                    reported.isPresent() ? Phase.NAMED : Phase.CHOSEN, newest.map(Map.Entry::getKey), reported));
+                    reported.isPresent() ? Phase.FAULT_DETECTED : Phase.FAULT_INJECTED,
+                    newest.map(Map.Entry::getKey),
+                    reported));
         } else {
-            state.set(new State(Phase.MENDED, current.fault(), current.reportedProblem()));
+            state.set(new State(Phase.FAULT_CLEARED, current.fault(), current.reportedProblem()));
         }
     }
 }

@@ -36,41 +36,43 @@ final class PracticeGuideView extends VBox {
         super(8);
         this.guide = guide;
         this.texts = texts;
-        setId("story");
-        getStyleClass().add("h-story");
+        setId("guide");
+        getStyleClass().add("h-guide");
         HBox header = new HBox(
                 4,
                 Icon.PRACTICE.create("h-accent"),
-                Labels.singleLine(texts.get("story.title"), "h-strong"),
+                Labels.singleLine(texts.get("guide.title"), "h-strong"),
                 Labels.spacer());
-        speedMenu.ifPresent(menu -> header.getChildren().add(menu.button("story-pace")));
+        speedMenu.ifPresent(menu -> header.getChildren().add(menu.button("guide-speed")));
         Button restartButton = new Button("", Icon.RETRY.create());
-        restartButton.setId("story-anew");
-        restartButton.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.BUTTON_ICON, "h-story-tool");
-        restartButton.setAccessibleText(texts.get("practice.anew").replace("_", ""));
+        restartButton.setId("guide-start-over");
+        restartButton.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.BUTTON_ICON, "h-guide-tool");
+        restartButton.setAccessibleText(texts.get("practice.start-over").replace("_", ""));
         LazyTooltip.install(restartButton, restartButton.getAccessibleText());
         restartButton.setOnAction(event -> restart.run());
         header.getChildren().add(restartButton);
         header.setAlignment(Pos.CENTER_LEFT);
-        text.setId("story-text");
-        clearButton = Buttons.of("story-mend", Icon.UNDO, texts.get("story.mend"), guide::clearFaults, Styles.SMALL);
-        faultButton = new FaultInjectionMenu(guide, texts, "story-choose").button(texts.get("story.choose"));
+        text.setId("guide-text");
+        clearButton = Buttons.of(
+                "guide-clear-fault", Icon.UNDO, texts.get("guide.clear-fault"), guide::clearFaults, Styles.SMALL);
+        faultButton =
+                new FaultInjectionMenu(guide, texts, "guide-inject-fault").button(texts.get("guide.inject-fault"));
         getChildren().addAll(header, text, clearButton, faultButton);
         guide.stateProperty().subscribe(this::show);
     }
 
     private void show(PracticeGuide.State state) {
-        String phase = state.phase().name().toLowerCase(Locale.ROOT);
+        String phase = state.phase().name().toLowerCase(Locale.ROOT).replace('_', '-');
         text.setText(texts.get(
-                "story." + phase,
+                "guide." + phase,
                 Map.of(
-                        "mishap",
+                        "fault",
                         state.fault()
-                                .map(fault -> texts.get("mishap." + fault.id()))
+                                .map(fault -> texts.get("fault." + fault.id()))
                                 .orElse(""),
                         "next",
                         state.fault()
-                                .map(fault -> texts.get("mishap." + fault.id() + ".next"))
+                                .map(fault -> texts.get("fault." + fault.id() + ".next"))
                                 .orElse(""),
                         "problem",
                         state.reportedProblem()
@@ -82,7 +84,7 @@ final class PracticeGuideView extends VBox {
         clearButton.setManaged(hasActiveFault);
         // Offer no new fault while a problem is shown. If no injected fault caused the problem, the user fixes it on
         // the page itself.
-        boolean canChooseFault = !hasActiveFault && state.phase() != PracticeGuide.Phase.NAMED;
+        boolean canChooseFault = !hasActiveFault && state.phase() != PracticeGuide.Phase.FAULT_DETECTED;
         faultButton.setVisible(canChooseFault);
         faultButton.setManaged(canChooseFault);
         if (hadFocus) {

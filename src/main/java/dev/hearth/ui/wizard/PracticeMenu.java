@@ -25,12 +25,12 @@ final class PracticeMenu extends MenuButton {
         setMnemonicParsing(true);
         Buttons.withHelp(this, texts.get("practice.hint"));
         getStyleClass().add("h-badge");
-        getItems().add(new FaultInjectionMenu(guide, texts, "mishaps").menu());
-        speedMenu.ifPresent(menu -> getItems().add(menu.menu("pace")));
+        getItems().add(new FaultInjectionMenu(guide, texts, "faults").menu());
+        speedMenu.ifPresent(menu -> getItems().add(menu.menu("speed")));
         getItems()
                 .addAll(
                         new SeparatorMenuItem(),
-                        item("anew", Icon.RETRY, window::startPractice),
+                        item("start-over", Icon.RETRY, window::startPractice),
                         item("leave", Icon.BACK, window::leavePractice));
         guide.stateProperty().subscribe(this::updateBadge);
         updateBadge();

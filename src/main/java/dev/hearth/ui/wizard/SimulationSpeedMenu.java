@@ -34,7 +34,7 @@ final class SimulationSpeedMenu {
      * @param id the prefix of the item ids
      */
     Menu menu(String id) {
-        Menu menu = new Menu(texts.get("practice.pace"), Icon.PENDING.create());
+        Menu menu = new Menu(texts.get("practice.speed"), Icon.PENDING.create());
         menu.setId(id);
         menu.getItems().setAll(items(id));
         return menu;
@@ -48,13 +48,13 @@ final class SimulationSpeedMenu {
     MenuButton button(String id) {
         MenuButton button = new MenuButton();
         button.setId(id);
-        button.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Tweaks.NO_ARROW, "h-story-tool");
+        button.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Tweaks.NO_ARROW, "h-guide-tool");
         button.setMinWidth(MenuButton.USE_PREF_SIZE);
         LazyTooltip.install(button, button::getAccessibleText);
         button.getItems().setAll(items(id));
         factor.subscribe(current -> {
-            button.setText(texts.get("practice.pace.short", Map.of("factor", String.valueOf(current.intValue()))));
-            button.setAccessibleText(texts.get("practice.pace").replace("_", "") + ": " + label(current.intValue()));
+            button.setText(texts.get("practice.speed.short", Map.of("factor", String.valueOf(current.intValue()))));
+            button.setAccessibleText(texts.get("practice.speed").replace("_", "") + ": " + label(current.intValue()));
         });
         return button;
     }
@@ -75,7 +75,7 @@ final class SimulationSpeedMenu {
 
     private String label(int multiplier) {
         return texts.get(
-                multiplier == 1 ? "practice.pace.real" : "practice.pace.faster",
+                multiplier == 1 ? "practice.speed.real" : "practice.speed.faster",
                 Map.of("factor", String.valueOf(multiplier)));
     }
 }

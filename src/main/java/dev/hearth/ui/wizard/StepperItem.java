@@ -29,7 +29,7 @@ final class StepperItem extends Button {
         this.number = number;
         setId("step-" + id.id());
         getStyleClass().setAll("button", "h-step");
-        badge.getStyleClass().add("h-disc");
+        badge.getStyleClass().add("h-step-badge");
         note.getStyleClass().add("h-step-note");
         VBox labels = new VBox(1, Labels.singleLine(texts.get("page." + id.id() + ".title"), "h-step-name"), note);
         labels.setAlignment(Pos.CENTER_LEFT);
@@ -42,13 +42,13 @@ final class StepperItem extends Button {
     void show(PageStatus state, boolean current, boolean reached, String summary) {
         pseudoClassStateChanged(CURRENT, current);
         setDisable(!reached);
-        badge.getStyleClass().setAll("h-disc", "h-disc-" + state.id());
+        badge.getStyleClass().setAll("h-step-badge", "h-step-badge-" + state.id());
         badge.getChildren().setAll(badgeContent(state, current));
         boolean showsState = state == PageStatus.WARN
                 || state == PageStatus.ERROR
                 || state == PageStatus.STALE
-                || state == PageStatus.ASKED
-                || state == PageStatus.LEFT_OUT;
+                || state == PageStatus.SECRETS_MISSING
+                || state == PageStatus.SKIPPED;
         String stateText = texts.get("step.state." + state.id());
         note.setText(showsState && !current ? stateText : summary);
         note.setManaged(!note.getText().isEmpty());
@@ -62,14 +62,14 @@ final class StepperItem extends Button {
      */
     private Node badgeContent(PageStatus state, boolean current) {
         if (current) {
-            return Labels.singleLine(String.valueOf(number), "h-disc-number");
+            return Labels.singleLine(String.valueOf(number), "h-step-badge-number");
         }
         return switch (state) {
-            case EMPTY, LEFT_OUT -> Labels.singleLine(String.valueOf(number), "h-disc-number");
+            case EMPTY, SKIPPED -> Labels.singleLine(String.valueOf(number), "h-step-badge-number");
             case VALID -> Icon.CHECK.create();
             case WARN -> Icon.WARNING.create();
             case ERROR -> Icon.ERROR.create();
-            case ASKED -> Icon.KEY.create();
+            case SECRETS_MISSING -> Icon.KEY.create();
             case STALE -> Icon.STALE.create();
         };
     }

@@ -300,7 +300,7 @@ public final class WizardViewModel {
 
     private PageStatus computeState(PageId id) {
         if (!isApplicable(id)) {
-            return PageStatus.LEFT_OUT;
+            return PageStatus.SKIPPED;
         } else if (!isReached(id)) {
             // Show the Run page of an existing cluster as complete, even if the cluster was not built in this session.
             return reopened && id == PageId.RUN && isReached(PageId.DONE) ? PageStatus.VALID : PageStatus.EMPTY;
@@ -315,7 +315,7 @@ public final class WizardViewModel {
                             && problems.stream()
                                     .filter(Problem::isBlocking)
                                     .allMatch(MissingInputProblems::isMissingInput)
-                    ? PageStatus.ASKED
+                    ? PageStatus.SECRETS_MISSING
                     : PageStatus.ERROR;
         }
         return problems.stream().anyMatch(problem -> problem.severity() == Severity.SHOULD_FIX)

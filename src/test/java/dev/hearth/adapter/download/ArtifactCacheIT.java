@@ -242,7 +242,7 @@ class ArtifactCacheIT {
 
     @Test
     void doesNotDownloadWhenPublishedChecksumIsMissing() throws Exception {
-        server.serveText("/sums.txt", sha256(K3S) + "  k3s-arm64\nnot a sum  k3s\n");
+        server.serveText("/sums.txt", sha256(K3S) + "  k3s-arm64\nnot a checksum  k3s\n");
         server.serveText("/two.txt", sha256(K3S) + "  k3s\n" + sha256(withFlippedBit(K3S)) + "  k3s\n");
         ArtifactCache cache = cache(folder, FirstSeenChecksums.none());
         for (String list : List.of("/sums.txt", "/two.txt", "/absent.txt")) {

@@ -62,7 +62,7 @@ class WorkstationNetworkIT {
         try (ServerSocket server = listen(1)) {
             fillBacklog(server, pendingSockets);
             assertEquals(
-                    new TcpProbeResult(TcpProbeResult.State.SILENT, null),
+                    new TcpProbeResult(TcpProbeResult.State.NO_RESPONSE, null),
                     network.probeTcp(LOOPBACK, server.getLocalPort(), Duration.ofMillis(200)));
         } finally {
             for (Socket socket : pendingSockets) {

@@ -134,7 +134,7 @@ class AgeRecoveryKitsIT {
         AgeRecoveryKits kits = new AgeRecoveryKits(folder, 10);
         Path file = folder.resolve("kit.age");
         for (String text :
-                List.of("canary", "age-encryption.org/v1\n-> X25519 somebody's key\n", "PK\3\4 a zip in the clear")) {
+                List.of("canary", "age-encryption.org/v1\n-> X25519 another key\n", "PK\3\4 a zip in the clear")) {
             Files.writeString(file, text);
             ProblemException thrown =
                     assertThrows(ProblemException.class, () -> kits.readFiles(file, PASSPHRASE), text);

@@ -91,7 +91,7 @@ class SshSecretLeakIT extends AbstractSshTest {
         output.addAll(sshServer.commandLines);
         output.add(Files.readString(folder.resolve("known_hosts")));
         for (String canary : CANARIES) {
-            output.forEach(line -> assertFalse(line.contains(canary), () -> canary + " was said: " + line));
+            output.forEach(line -> assertFalse(line.contains(canary), () -> canary + " was logged: " + line));
         }
         assertEquals(Level.WARN, root.getLevel());
     }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -43,7 +43,7 @@ class EventJsonIT {
     static final List<RunEvent> EVENTS = List.of(
             new RunEvent.RunStarted("0123456789abcdef", RunEvent.Mode.DRY_RUN, List.of(STEP, StepId.of("b"))),
             new RunEvent.StepProbing(STEP),
-            new RunEvent.StepSatisfied(STEP, StepEvidence.of(LocalizableMessage.verbatim("Ready=True"))),
+            new RunEvent.StepSatisfied(STEP, StepObservation.of(LocalizableMessage.verbatim("Ready=True"))),
             new RunEvent.StepWouldAct(STEP, LocalizableMessage.verbatim("missing"), CHANGES, true),
             new RunEvent.StepUnknown(STEP, "node1/token", CHANGES),
             new RunEvent.StepActing(STEP, 2, LocalizableMessage.verbatim("missing"), CHANGES),
@@ -62,7 +62,7 @@ class EventJsonIT {
                     Duration.ofMillis(2500),
                     PROBLEM),
             new RunEvent.StepDone(
-                    STEP, StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofNanos(1_234_567_890)),
+                    STEP, StepObservation.of(LocalizableMessage.verbatim("there")), Duration.ofNanos(1_234_567_890)),
             new RunEvent.StepFailed(STEP, PROBLEM),
             new RunEvent.StepSkipped(STEP, StepId.of("b")),
             new RunEvent.StepCancelled(STEP),
@@ -71,7 +71,7 @@ class EventJsonIT {
             new RunEvent.RunEnded(RunEvent.Outcome.CANCELLED, Duration.ofMinutes(2)),
             new RunEvent.StepSatisfied(
                     STEP,
-                    StepEvidence.of(
+                    StepObservation.of(
                             LocalizableMessage.list("a", NOT_FOUND),
                             new StepFact.SshConnection("pi@node1"),
                             new StepFact.NodeConditions(Map.of("Ready", "True")),
@@ -121,8 +121,8 @@ class EventJsonIT {
 
     @Test
     void parsesNewerJournalEntryUsingStoredTextAndKnownFactsOnly() {
-        StepEvidence evidence =
-                StepEvidence.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
+        StepObservation evidence =
+                StepObservation.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
         String line = json.toLine(new JournalEntry(1, AT, new RunEvent.StepSatisfied(STEP, evidence)))
                 .replace("not-found", "newer-key")
                 .replace("image-drift", "newer-fact");
@@ -130,7 +130,7 @@ class EventJsonIT {
         assertEquals(
                 new RunEvent.StepSatisfied(
                         STEP,
-                        StepEvidence.of(
+                        StepObservation.of(
                                 LocalizableMessage.verbatim("k3s not found"), new StepFact.K3sLeftInstalled("b"))),
                 json.parseEntry(line).orElseThrow().event());
     }

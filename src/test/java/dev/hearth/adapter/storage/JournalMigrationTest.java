@@ -4,8 +4,8 @@ package dev.hearth.adapter.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.RunEvent;
 import java.util.List;
@@ -45,7 +45,7 @@ class JournalMigrationTest {
     @ParameterizedTest
     @MethodSource("releasedSentences")
     void parsesFactFromOldEvidenceTextAndKeepsText(String step, String sentence, StepFact fact) {
-        assertEquals(StepEvidence.of(LocalizableMessage.verbatim(sentence), fact), readEvidence(step, sentence, ""));
+        assertEquals(StepObservation.of(LocalizableMessage.verbatim(sentence), fact), readEvidence(step, sentence, ""));
     }
 
     @Test
@@ -76,7 +76,7 @@ class JournalMigrationTest {
                 event.changes().stream().map(PlannedChange::affectsAllNodes).toList());
     }
 
-    private static StepEvidence readEvidence(String step, String sentence, String extraFields) {
+    private static StepObservation readEvidence(String step, String sentence, String extraFields) {
         String fields = "\"event\":\"step-satisfied\",\"step\":\"%s\",\"evidence\":\"%s\"%s"
                 .formatted(step, sentence, extraFields);
         return ((RunEvent.StepSatisfied) read(fields)).evidence();

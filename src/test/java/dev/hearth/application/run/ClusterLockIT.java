@@ -320,11 +320,11 @@ class ClusterLockIT extends AbstractClusterLockTest {
     @Test
     void doesNotOverwriteUnrecognizedLockFile() throws Exception {
         Files.createDirectories(hosts.lockFile("node1").getParent());
-        Files.writeString(hosts.lockFile("node1"), "somebody's\n");
+        Files.writeString(hosts.lockFile("node1"), "not a Hearth lock\n");
         try (ClusterLock ann = newLock("ann")) {
             assertEquals(ProblemCode.CLUSTER_BUSY, assertRefused(ann).code());
         }
-        assertEquals("somebody's\n", Files.readString(hosts.lockFile("node1")));
+        assertEquals("not a Hearth lock\n", Files.readString(hosts.lockFile("node1")));
     }
 
     @Test

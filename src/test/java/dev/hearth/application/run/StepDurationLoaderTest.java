@@ -9,7 +9,7 @@ import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
@@ -87,7 +87,7 @@ class StepDurationLoaderTest {
                             Instant.EPOCH,
                             new RunEvent.StepDone(
                                     START,
-                                    StepEvidence.of(LocalizableMessage.verbatim("active")),
+                                    StepObservation.of(LocalizableMessage.verbatim("active")),
                                     Duration.ofSeconds(seconds)))));
         }
         if (built) {

@@ -82,7 +82,7 @@ class NetworkScanResultTest {
                 nearClaims.contains(Ipv4.of("10.0.64.0")) && !nearClaims.contains(Ipv4.of("10.0.66.0")),
                 "only the start of the DHCP range, where new devices appear, must be scanned");
         assertTrue(nearClaims.contains(Ipv4.of("10.0.9.26")) && !nearClaims.contains(Ipv4.of("10.0.9.27")));
-        assertFalse(nearClaims.contains(Ipv4.of("10.0.255.255")), "nobody's");
+        assertFalse(nearClaims.contains(Ipv4.of("10.0.255.255")), "not near any planned IP");
         List<Ipv4> withWorkstation =
                 NetworkScanTargets.of(large.withClaim(AddressOwner.DESKTOP, AddressRange.of("10.0.3.77-10.0.3.77")));
         assertEquals(nearClaims.size() + 255, withWorkstation.size());

@@ -24,7 +24,7 @@ class SshConfigTest {
             Host pi4
                 HostName 192.168.1.11
                 Port=2222
-                User nobody
+                User unused
 
             Host pi5
                 HostName = "%h.home.arpa"
@@ -45,7 +45,7 @@ class SshConfigTest {
                 ProxyCommand nc -X 5 %h %p   # through a proxy
 
             Host *
-                User everybody
+                User fallback
                 IdentityFile %d/.ssh/id_ed25519
             """;
 
@@ -57,8 +57,8 @@ class SshConfigTest {
         "pi5, pi5.home.arpa, pi, '', ~/.ssh/pi, ann@gate.example.com:2022, false",
         "bastion, gate.example.com, ann, 2022, ~/.ssh/id_ed25519, '', false",
         "good.lab, 10.0.0.9, root, '', ~/.ssh/id_ed25519, '', false",
-        "bad.lab, 10.0.0.9, everybody, '', ~/.ssh/id_ed25519, '', false",
-        "far, far, everybody, '', ~/.ssh/id_ed25519, '', true",
+        "bad.lab, 10.0.0.9, fallback, '', ~/.ssh/id_ed25519, '', false",
+        "far, far, fallback, '', ~/.ssh/id_ed25519, '', true",
     })
     void firstValueOfEachKeywordWins(
             String alias, String host, String user, String port, String key, String jump, boolean usesProxyCommand) {
@@ -153,7 +153,7 @@ class SshConfigTest {
                 NoSuchKeyword yes
                 Host
                 Host *
-                    User everybody
+                    User fallback
                     IdentityFile none
                 """;
         SshConfig parsed = SshConfig.parse(text, new SshConfig.LocalSystem() {
@@ -177,17 +177,17 @@ class SshConfigTest {
                 new SshHost(
                         "pi2",
                         "pi2.home.arpa",
-                        "everybody",
+                        "fallback",
                         "2299",
                         "~/.ssh/pi2",
-                        "everybody@gate.example.com:2299",
+                        "fallback@gate.example.com:2299",
                         false),
                 parsed.resolve("pi2"));
         assertEquals(
-                "everybody@pi2.home.arpa:2299",
+                "fallback@pi2.home.arpa:2299",
                 parsed.resolve("gate").jump(),
                 "resolution terminates for two hosts that are each other's jump host");
-        assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), parsed.resolve("pi3"));
+        assertEquals(new SshHost("pi3", "pi3", "fallback", "", "", "", false), parsed.resolve("pi3"));
         assertEquals(List.of("match exec \"test -e /tmp/away\""), parsed.unsupportedMatches());
     }
 

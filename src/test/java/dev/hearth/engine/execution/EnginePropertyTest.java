@@ -171,7 +171,7 @@ class EnginePropertyTest {
             remaining -= entries.size();
             if (remaining <= 0) {
                 environment.cutPower();
-                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played"))
+                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "simulated"))
                         .asException();
             }
         }

@@ -288,7 +288,7 @@ class EngineTest {
                                             "a",
                                             context -> ProbeResult.needed(LocalizableMessage.verbatim("x")),
                                             context -> {
-                                                throw new StackOverflowError("played");
+                                                throw new StackOverflowError("simulated");
                                             }),
                                     TestStep.needingApply("b")),
                             RunEvent.Mode.APPLY,
@@ -298,7 +298,7 @@ class EngineTest {
             assertEquals(RunEvent.Outcome.FAILED, run.await());
             Problem problem = step(run.state(), "a").problem().orElseThrow();
             assertEquals(ProblemCode.UNEXPECTED, problem.code());
-            assertEquals("java.lang.StackOverflowError: played", problem.detail());
+            assertEquals("java.lang.StackOverflowError: simulated", problem.detail());
             codes.add(problem.args().get("code"));
             assertEquals(StepStatus.DONE, step(run.state(), "b").status());
         }

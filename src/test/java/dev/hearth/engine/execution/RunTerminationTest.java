@@ -259,7 +259,7 @@ class RunTerminationTest {
                 new Journal() {
                     @Override
                     public void append(List<JournalEntry> entries) {
-                        throw new OutOfMemoryError("played");
+                        throw new OutOfMemoryError("simulated");
                     }
 
                     @Override
@@ -298,7 +298,7 @@ class RunTerminationTest {
         @Override
         public void append(List<JournalEntry> entries) throws ProblemException {
             if (stored.size() + entries.size() > capacity) {
-                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played"))
+                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "simulated"))
                         .withDetail("No space left on device")
                         .asException();
             }

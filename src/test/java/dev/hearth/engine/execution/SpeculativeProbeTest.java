@@ -8,8 +8,8 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ExpectedStepOutput;
 import dev.hearth.engine.plan.OutputKey;
-import dev.hearth.engine.plan.PredictedOutput;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
@@ -439,7 +439,7 @@ class SpeculativeProbeTest {
     }
 
     /** A step that produces an output and also predicts it. */
-    private record PredictingStep(TestStep step, PredictedOutput prediction) implements Step {
+    private record PredictingStep(TestStep step, ExpectedStepOutput prediction) implements Step {
         static final OutputKey<String> KEY = new OutputKey<>("a/word", String.class);
 
         @Override
@@ -448,7 +448,7 @@ class SpeculativeProbeTest {
         }
 
         @Override
-        public List<PredictedOutput> predictedOutputs() {
+        public List<ExpectedStepOutput> predictedOutputs() {
             return List.of(prediction);
         }
 
@@ -473,7 +473,7 @@ class SpeculativeProbeTest {
                                     StepOutputs.of(PredictingStep.KEY, "HELLO"), LocalizableMessage.verbatim("there"));
                         },
                         context -> {}),
-                PredictedOutput.of(PredictingStep.KEY, value, value::equalsIgnoreCase));
+                ExpectedStepOutput.of(PredictingStep.KEY, value, value::equalsIgnoreCase));
         TestStep consumer = withRecommendedEdge(
                 "b",
                 context -> {

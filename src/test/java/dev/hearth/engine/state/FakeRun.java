@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Plan;
@@ -158,14 +158,14 @@ final class FakeRun {
             }
             case VERIFYING ->
                 emit(new RunEvent.StepDone(
-                        id(ordinal), StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(1)));
+                        id(ordinal), StepObservation.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(1)));
             default -> throw new AssertionError("Step is not running, status: " + state.status(ordinal));
         }
     }
 
     private void finishProbe(int ordinal) {
         if (target.done.get(ordinal)) {
-            emit(new RunEvent.StepSatisfied(id(ordinal), StepEvidence.of(LocalizableMessage.verbatim("there"))));
+            emit(new RunEvent.StepSatisfied(id(ordinal), StepObservation.of(LocalizableMessage.verbatim("there"))));
         } else if (mode == RunEvent.Mode.APPLY) {
             emit(new RunEvent.StepActing(id(ordinal), 1, LocalizableMessage.verbatim("missing"), List.of()));
         } else if (random.nextBoolean()) {

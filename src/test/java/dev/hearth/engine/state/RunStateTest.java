@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
@@ -78,8 +78,8 @@ class RunStateTest {
         applyEvents(new RunEvent.StepVerifying(
                 A, 1, LocalizableMessage.verbatim("node1:22"), LocalizableMessage.verbatim("starting"), Duration.ZERO));
         assertEquals(StepStatus.VERIFYING, stateOfA().status());
-        applyEvents(
-                new RunEvent.StepDone(A, StepEvidence.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(9)));
+        applyEvents(new RunEvent.StepDone(
+                A, StepObservation.of(LocalizableMessage.verbatim("there")), Duration.ofSeconds(9)));
         assertEquals(StepStatus.DONE, stateOfA().status());
         assertEquals("there", stateOfA().evidence().message().english());
         assertEquals(Optional.of(Duration.ofSeconds(6)), stateOfA().duration());
@@ -107,7 +107,7 @@ class RunStateTest {
         StepState failed = stateOfA();
         applyEvents(
                 new RunEvent.StepProgress(A, 1, LocalizableMessage.verbatim("late")),
-                new RunEvent.StepDone(A, StepEvidence.of(LocalizableMessage.verbatim("late")), Duration.ZERO),
+                new RunEvent.StepDone(A, StepObservation.of(LocalizableMessage.verbatim("late")), Duration.ZERO),
                 new RunEvent.StepCancelled(A));
         assertEquals(failed, stateOfA());
         assertEquals(Optional.of(FakeRun.PROBLEM), failed.problem());
@@ -160,7 +160,7 @@ class RunStateTest {
                                         4,
                                         START,
                                         new RunEvent.StepSatisfied(
-                                                B, StepEvidence.of(LocalizableMessage.verbatim("x"))))));
+                                                B, StepObservation.of(LocalizableMessage.verbatim("x"))))));
         assertEquals(
                 Optional.of(A),
                 dry.findPendingDependency(chain.ordinal(StepId.of("c")).orElseThrow()));
@@ -176,7 +176,7 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A));
         RunState old = state;
         applyEvents(
-                new RunEvent.StepSatisfied(A, StepEvidence.of(LocalizableMessage.verbatim("x"))),
+                new RunEvent.StepSatisfied(A, StepObservation.of(LocalizableMessage.verbatim("x"))),
                 new RunEvent.StepProbing(B),
                 new RunEvent.StepFailed(B, FakeRun.PROBLEM));
         assertEquals(StepStatus.PROBING, old.status(0));

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
@@ -21,13 +21,13 @@ class StepDurationHistoryTest {
     private static StepDurationHistory historyOf(int... seconds) {
         List<JournalEntry> entries = new ArrayList<>();
         entries.add(new JournalEntry(
-                1, Instant.EPOCH, new RunEvent.StepSatisfied(A, StepEvidence.of(LocalizableMessage.verbatim("x")))));
+                1, Instant.EPOCH, new RunEvent.StepSatisfied(A, StepObservation.of(LocalizableMessage.verbatim("x")))));
         for (int duration : seconds) {
             entries.add(new JournalEntry(
                     1,
                     Instant.EPOCH,
                     new RunEvent.StepDone(
-                            A, StepEvidence.of(LocalizableMessage.verbatim("x")), Duration.ofSeconds(duration))));
+                            A, StepObservation.of(LocalizableMessage.verbatim("x")), Duration.ofSeconds(duration))));
         }
         return StepDurationHistory.of(entries);
     }
@@ -79,7 +79,7 @@ class StepDurationHistoryTest {
                 Instant.EPOCH,
                 new RunEvent.StepDone(
                         StepId.of(step),
-                        StepEvidence.of(LocalizableMessage.verbatim("x")),
+                        StepObservation.of(LocalizableMessage.verbatim("x")),
                         Duration.ofSeconds(seconds)));
     }
 }

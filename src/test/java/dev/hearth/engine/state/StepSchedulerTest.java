@@ -4,7 +4,7 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
@@ -67,7 +67,7 @@ class StepSchedulerTest {
     }
 
     private static RunEvent satisfied(String id) {
-        return new RunEvent.StepSatisfied(StepId.of(id), StepEvidence.of(LocalizableMessage.verbatim("x")));
+        return new RunEvent.StepSatisfied(StepId.of(id), StepObservation.of(LocalizableMessage.verbatim("x")));
     }
 
     private static RunEvent failed(String id) {

@@ -4,7 +4,7 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 class UnfinishedRunsTest {
     private static final RunEvent STARTED = new RunEvent.RunStarted("f", RunEvent.Mode.APPLY, List.of());
-    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), StepEvidence.NONE);
+    private static final RunEvent SATISFIED =
+            new RunEvent.StepSatisfied(StepId.of("node1/connect"), StepObservation.NONE);
     private static final RunEvent APPLIED =
             new RunEvent.StepActing(StepId.of("node1/install"), 1, LocalizableMessage.verbatim("absent"), List.of());
 
@@ -47,14 +48,14 @@ class UnfinishedRunsTest {
     void listsCompletedStepsUntilRunSucceeds() {
         StepId node = StepId.of("node1/connect");
         assertEquals(
-                Map.of(node, StepEvidence.of(LocalizableMessage.verbatim("ssh b"))),
+                Map.of(node, StepObservation.of(LocalizableMessage.verbatim("ssh b"))),
                 UnfinishedRuns.completedSteps(entries(
                         STARTED,
-                        new RunEvent.StepSatisfied(node, StepEvidence.of(LocalizableMessage.verbatim("ssh a"))),
+                        new RunEvent.StepSatisfied(node, StepObservation.of(LocalizableMessage.verbatim("ssh a"))),
                         ended(RunEvent.Outcome.READY),
                         STARTED,
                         new RunEvent.StepDone(
-                                node, StepEvidence.of(LocalizableMessage.verbatim("ssh b")), Duration.ZERO),
+                                node, StepObservation.of(LocalizableMessage.verbatim("ssh b")), Duration.ZERO),
                         APPLIED)));
         assertEquals(
                 Map.of(), UnfinishedRuns.completedSteps(entries(STARTED, SATISFIED, ended(RunEvent.Outcome.READY))));

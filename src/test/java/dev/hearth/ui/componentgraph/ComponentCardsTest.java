@@ -20,7 +20,7 @@ import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
@@ -81,7 +81,7 @@ class ComponentCardsTest {
         emit(new RunEvent.StepVerifying(
                 first, 1, LocalizableMessage.EMPTY, LocalizableMessage.EMPTY, Duration.ZERO, PROBLEM));
         assertEquals(ComponentState.STALLED, runState(TRAEFIK));
-        emit(new RunEvent.StepDone(first, StepEvidence.NONE, Duration.ZERO));
+        emit(new RunEvent.StepDone(first, StepObservation.NONE, Duration.ZERO));
         assertEquals(ComponentState.INSTALLING, runState(TRAEFIK), "between two steps");
         satisfy(TRAEFIK);
         assertEquals(ComponentState.INSTALLED, runState(TRAEFIK));
@@ -108,7 +108,7 @@ class ComponentCardsTest {
     void neverShowsComponentsOfExistingClusterAsWaiting() {
         emit(new RunEvent.StepActing(StepId.of("node3/join-server"), 1, LocalizableMessage.EMPTY, List.of()));
         satisfy(KUBE_VIP);
-        for (OperationType operation : List.of(OperationType.GROWTH, OperationType.REPAIR)) {
+        for (OperationType operation : List.of(OperationType.ADD_NODE, OperationType.REPAIR)) {
             List<ComponentCard> shown =
                     new ComponentCards(new ComponentSteps(prepared.withOperation(operation)), TEXTS).forRun(run());
             assertEquals(ComponentState.UPDATING, card(shown, K3S).state());
@@ -225,7 +225,7 @@ class ComponentCardsTest {
     private void satisfy(ComponentId id) {
         steps.stepsOf(id)
                 .forEach(ordinal -> emit(
-                        new RunEvent.StepSatisfied(prepared.plan().info(ordinal).id(), StepEvidence.NONE)));
+                        new RunEvent.StepSatisfied(prepared.plan().info(ordinal).id(), StepObservation.NONE)));
     }
 
     private RunState run() {

@@ -10,8 +10,8 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -71,10 +71,10 @@ class DryRunResultTest {
                                 .spec())
                         .orElseThrow());
         DryRunResult fresh = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), StepEvidence.NONE), prepared)
-                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), StepEvidence.NONE), prepared);
+                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), StepObservation.NONE), prepared)
+                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), StepObservation.NONE), prepared);
         assertFalse(fresh.isInstallStarted());
-        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), StepEvidence.NONE), prepared)
+        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), StepObservation.NONE), prepared)
                 .isInstallStarted());
     }
 
@@ -86,31 +86,31 @@ class DryRunResultTest {
                 .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
-        Map<StepId, StepEvidence> before = new java.util.HashMap<>();
+        Map<StepId, StepObservation> before = new java.util.HashMap<>();
         prepared.spec()
                 .nodes()
                 .forEach(node -> before.put(
                         StepId.of(node.name() + "/connect"),
-                        StepEvidence.of(
+                        StepObservation.of(
                                 LocalizableMessage.EMPTY,
                                 new StepFact.SshConnection(node.access().destination()))));
         DryRunResult connectedOnly = DryRunResult.empty()
                 .with(
                         new RunEvent.StepSatisfied(
                                 StepId.of("node2/connect"),
-                                StepEvidence.of(LocalizableMessage.verbatim("ssh admin@192.168.1.12"))),
+                                StepObservation.of(LocalizableMessage.verbatim("ssh admin@192.168.1.12"))),
                         prepared);
         assertTrue(
-                new ResumedBuildCheck(before, Optional.empty()).usesSameMachines(prepared.spec()),
+                new InterruptedBuild(before, Optional.empty()).usesSameMachines(prepared.spec()),
                 "the machines count as the same before any dry run has finished");
-        assertTrue(new ResumedBuildCheck(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        assertFalse(new ResumedBuildCheck(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        before.put(StepId.of("node2/install"), StepEvidence.NONE);
-        assertFalse(new ResumedBuildCheck(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        assertTrue(new ResumedBuildCheck(
+        assertTrue(new InterruptedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertFalse(new InterruptedBuild(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        before.put(StepId.of("node2/install"), StepObservation.NONE);
+        assertFalse(new InterruptedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertTrue(new InterruptedBuild(
                         before,
                         Optional.of(connectedOnly.with(
-                                new RunEvent.StepSatisfied(StepId.of("node2/config"), StepEvidence.NONE), prepared)))
+                                new RunEvent.StepSatisfied(StepId.of("node2/config"), StepObservation.NONE), prepared)))
                 .usesSameMachines(prepared.spec()));
     }
 
@@ -138,11 +138,12 @@ class DryRunResultTest {
                 .orElseThrow();
         PreparedPlan prepared = new FakeAdapters().useCases().buildCluster().plan(spec);
         assertEquals(
-                Optional.of(StepEvidence.of(LocalizableMessage.verbatim("until 2027-01-01"))),
+                Optional.of(StepObservation.of(LocalizableMessage.verbatim("until 2027-01-01"))),
                 DryRunResult.empty()
                         .with(
                                 new RunEvent.StepSatisfied(
-                                        CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("until 2027-01-01"))),
+                                        CERTIFICATE,
+                                        StepObservation.of(LocalizableMessage.verbatim("until 2027-01-01"))),
                                 prepared)
                         .evidence(WellKnownStepIds.CERTIFICATE));
         assertEquals(

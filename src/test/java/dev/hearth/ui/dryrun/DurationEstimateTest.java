@@ -9,7 +9,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Edge;
@@ -130,10 +130,11 @@ class DurationEstimateTest {
         PreparedPlan prepared = prepared(withHistory, false);
         DryRunResult dryRun = DryRunResult.empty()
                 .with(
-                        new RunEvent.StepSatisfied(CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        new RunEvent.StepSatisfied(
+                                CERTIFICATE, StepObservation.of(LocalizableMessage.verbatim("there"))),
                         prepared)
                 .with(
-                        new RunEvent.StepSatisfied(DOWNLOAD, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        new RunEvent.StepSatisfied(DOWNLOAD, StepObservation.of(LocalizableMessage.verbatim("there"))),
                         prepared);
         assertEquals(
                 new DurationEstimate(range(40, 60), range(0, 0), 1, 1, 3),
@@ -145,10 +146,11 @@ class DurationEstimateTest {
         PreparedPlan prepared = prepared(plan, false);
         DryRunResult dryRun = DryRunResult.empty()
                 .with(
-                        new RunEvent.StepSatisfied(START, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        new RunEvent.StepSatisfied(START, StepObservation.of(LocalizableMessage.verbatim("there"))),
                         prepared)
                 .with(
-                        new RunEvent.StepSatisfied(CERTIFICATE, StepEvidence.of(LocalizableMessage.verbatim("there"))),
+                        new RunEvent.StepSatisfied(
+                                CERTIFICATE, StepObservation.of(LocalizableMessage.verbatim("there"))),
                         prepared);
         assertEquals(
                 range(8, 15),

@@ -86,10 +86,10 @@ class GraphViewIT {
         GraphView graph = show();
         int group = model.groupOf(ordinal("node1/config")).index();
         double collapsedHeight = height(graph, group);
-        new FxRobot().clickOn(Fx.get(() -> graph.lookup("#graph-fold-" + group)));
+        new FxRobot().clickOn(Fx.get(() -> graph.lookup("#graph-toggle-" + group)));
         assertTrue(height(graph, group) > collapsedHeight + 60);
         assertEquals(List.of(), selections, "expanding a group selects none of its steps");
-        Fx.run(() -> graph.lookup("#graph-fold-" + group).executeAccessibleAction(AccessibleAction.FIRE));
+        Fx.run(() -> graph.lookup("#graph-toggle-" + group).executeAccessibleAction(AccessibleAction.FIRE));
         assertEquals(collapsedHeight, height(graph, group));
     }
 

@@ -107,7 +107,7 @@ class HostKeyDialogIT {
         Stage stage = showChangedKeyDialog(
                 Theme.LIGHT, Locale.ENGLISH, Screenshots.WIDTH, Screenshots.HEIGHT, new ArrayList<>());
         assertNotNull(
-                Fx.get(() -> stage.getScene().lookup("#host-key-dialog .h-trouble")),
+                Fx.get(() -> stage.getScene().lookup("#host-key-dialog .h-error-card")),
                 "the dialog is styled as a security warning");
         Screenshots.takeInBothThemes(stage, "host-key-changed", theme -> {});
         Fx.run(stage::close);

@@ -200,7 +200,7 @@ class SubnetMapIT {
     void doesNotShowRespondingAddressAsFree() {
         adapters.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
         open(UiSamples.draft());
-        Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
+        Fx.run(() -> ((Button) stage.getScene().lookup("#scan")).fire());
         robot.moveTo(screenPosition("192.168.1.40"));
         assertTrue(cursorText().startsWith("192.168.1.40: Other device"), this::cursorText);
         Fx.run(() -> {
@@ -222,12 +222,12 @@ class SubnetMapIT {
         open(UiSamples.draft());
         Color planned = cellColour("192.168.1.200");
 
-        Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
+        Fx.run(() -> ((Button) stage.getScene().lookup("#scan")).fire());
         assertEquals(Color.web("#cf222e"), cellColour("192.168.1.200"));
         assertTrue(
                 Fx.get(() -> stage.getScene().lookup("#bar-vip").getStyleClass().contains("h-failed")));
 
-        Fx.run(() -> ((CheckBox) stage.getScene().lookup("#busy-192-168-1-200")).fire());
+        Fx.run(() -> ((CheckBox) stage.getScene().lookup("#in-use-192-168-1-200")).fire());
         assertEquals(planned, cellColour("192.168.1.200"));
     }
 

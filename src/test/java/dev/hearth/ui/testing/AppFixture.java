@@ -48,18 +48,18 @@ public final class AppFixture implements AutoCloseable {
 
     /** The text keys of busy indicators. */
     private static final List<String> BUSY_TEXT_KEYS = List.of(
-            "cluster.looking",
+            "cluster.checking-drift",
             "connection.testing",
-            "done.merge.looking",
+            "done.merge.reading",
             "done.merge.running",
-            "done.password.looking",
+            "done.password.loading",
             "git.test.running",
-            "growth.looking",
+            "add-node.dry-run",
             "preflight.running",
-            "recovery.there.looking",
-            "review.downloads.asking",
-            "run.cause.looking",
-            "snapshot.looking");
+            "recovery.existing.checking",
+            "review.downloads.measuring",
+            "run.cause.diagnosing",
+            "snapshot.loading");
 
     public final DeterministicClock clock = new DeterministicClock();
     public final KeyboardDriver keyboard;

@@ -61,7 +61,7 @@ public final class ClippingCheck {
             checkOverflow(
                     node,
                     ".graph-state",
-                    node.lookup(".graph-fold").getBoundsInParent().getMinX(),
+                    node.lookup(".graph-toggle").getBoundsInParent().getMinX(),
                     found);
         }
         if (node instanceof Parent parent) {

@@ -59,8 +59,8 @@ public final class FakeAdapters extends ForwardingAdapters {
 
     public final SimulatedSshConfig ssh = new SimulatedSshConfig(homelab.world(), SimulatedHomelab.USER);
     public NetworkScanner networkScanner = (targets, nodes, request) -> NetworkScanResult.NONE;
-    public DnsCredentialTester dnsCredentialTests = (rehearsal, watcher) ->
-            new DnsCredentialTester.Result(new DnsApi.DnsZone("Z1", rehearsal.domain()), List.of(), 0, null, true);
+    public DnsCredentialTester dnsCredentialTests = (request, watcher) ->
+            new DnsCredentialTester.Result(new DnsApi.DnsZone("Z1", request.domain()), List.of(), 0, null, true);
 
     public final RecordingRecoveryKits recoveryKits = new RecordingRecoveryKits(homelab.recoveryKits());
     public final RecordingKeychain keychain = new RecordingKeychain();

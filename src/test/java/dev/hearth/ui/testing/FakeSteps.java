@@ -4,7 +4,7 @@ package dev.hearth.ui.testing;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -95,13 +95,14 @@ final class FakeSteps {
             List<PlannedChange> changes = ((StubStep) step).changes();
             events.add(new RunEvent.StepProbing(id));
             if (changes.isEmpty()) {
-                events.add(new RunEvent.StepSatisfied(id, StepEvidence.of(LocalizableMessage.verbatim("as planned"))));
+                events.add(
+                        new RunEvent.StepSatisfied(id, StepObservation.of(LocalizableMessage.verbatim("as planned"))));
             } else if (mode == RunEvent.Mode.DRY_RUN) {
                 events.add(new RunEvent.StepWouldAct(id, LocalizableMessage.verbatim("missing"), changes, false));
             } else {
                 events.add(new RunEvent.StepActing(id, 1, LocalizableMessage.verbatim("missing"), changes));
                 events.add(new RunEvent.StepDone(
-                        id, StepEvidence.of(LocalizableMessage.verbatim("as planned")), Duration.ofSeconds(2)));
+                        id, StepObservation.of(LocalizableMessage.verbatim("as planned")), Duration.ofSeconds(2)));
             }
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(72)));
@@ -130,7 +131,7 @@ final class FakeSteps {
                                         ? new RunEvent.StepWouldAct(
                                                 id, LocalizableMessage.verbatim("missing"), changes, false)
                                         : new RunEvent.StepSatisfied(
-                                                id, StepEvidence.of(LocalizableMessage.verbatim("as planned"))));
+                                                id, StepObservation.of(LocalizableMessage.verbatim("as planned"))));
             }
             events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));
             return events;
@@ -148,7 +149,7 @@ final class FakeSteps {
                             ? new RunEvent.StepFailed(id, problem)
                             : id.value().startsWith("download")
                                     ? new RunEvent.StepSatisfied(
-                                            id, StepEvidence.of(LocalizableMessage.verbatim("as planned")))
+                                            id, StepObservation.of(LocalizableMessage.verbatim("as planned")))
                                     : new RunEvent.StepSkipped(id, connectStep));
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));

@@ -197,7 +197,7 @@ final class ScriptedUseCases extends UseCases {
 
             @Override
             public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-                return buildCluster().plan(spec).withOperation(OperationType.GROWTH);
+                return buildCluster().plan(spec).withOperation(OperationType.ADD_NODE);
             }
         };
     }

@@ -37,9 +37,9 @@ public final class WizardTour implements AutoCloseable {
                             .filter(item -> !item.isDisable())
                             .map(MenuItem::getId)
                             .toList());
-            if (ids.contains("mishap-" + id)) {
+            if (ids.contains("fault-" + id)) {
                 keyboard.press(KeyCode.RIGHT);
-                ids.subList(0, ids.indexOf("mishap-" + id)).forEach(_ -> keyboard.press(KeyCode.DOWN));
+                ids.subList(0, ids.indexOf("fault-" + id)).forEach(_ -> keyboard.press(KeyCode.DOWN));
                 break;
             }
             keyboard.press(KeyCode.DOWN);

@@ -130,10 +130,10 @@ class DashboardNavigationIT {
         open(SessionFixture::create, 3);
         click("open-home");
         Fx.run(((MenuButton) find("cluster-more")).getItems().getFirst()::fire);
-        assertTrue(find("aftercare-go").isDisabled());
+        assertTrue(find("maintenance-go").isDisabled());
         assertEquals(
-                Texts.forLocale(Locale.ENGLISH).get("aftercare.repair.password"),
-                ((Labeled) find("aftercare-repair-summary")).getText());
+                Texts.forLocale(Locale.ENGLISH).get("maintenance.repair.password"),
+                ((Labeled) find("maintenance-repair-summary")).getText());
         Screenshots.takeInBothThemes(stage, "cluster-repair-blocked", session.view()::show);
     }
 

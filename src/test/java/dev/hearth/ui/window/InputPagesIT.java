@@ -138,7 +138,7 @@ class InputPagesIT {
         adapters.networkScanner = (targets, nodes, progress) -> NetworkScanResult.of(List.of(workstation));
         open(PageId.NETWORK);
 
-        Fx.run(() -> ((Button) find("look")).fire());
+        Fx.run(() -> ((Button) find("scan")).fire());
 
         state().assertShows("conflicts", "No device responded");
         assertNull(Fx.get(() -> find("conflicts").lookup(".h-done")));

@@ -150,7 +150,7 @@ class KeyboardTourIT {
     private void visitNetwork() {
         tour.awaitPage(PageId.NETWORK, "name");
         assertTabReachesFrameAnd(
-                "name", "scope-platform", "network-dhcp", "network-vip", "network-pool", "propose", "subnet-map");
+                "name", "scope-platform", "network-dhcp", "network-vip", "network-pool", "suggest", "subnet-map");
         keyboard.tabTo("scope-platform").press(KeyCode.RIGHT);
         assertFalse(app.window().session().wizard().isApplicable(PageId.CERTIFICATES));
         keyboard.press(KeyCode.LEFT).tabTo("network-advanced").press(KeyCode.SPACE);
@@ -174,15 +174,15 @@ class KeyboardTourIT {
         keyboard.replaceText("192.168.5.200");
         keyboard.tabTo("subnet-map").press(KeyCode.RIGHT).press(KeyCode.DOWN);
         assertTrue(tour.text("map-cursor").contains("192.168.5."), () -> tour.text("map-cursor"));
-        keyboard.tabTo("look").press(KeyCode.ENTER);
-        Fx.await("the network scan has finished", () -> tour.text("look-said").startsWith("Found "));
+        keyboard.tabTo("scan").press(KeyCode.ENTER);
+        Fx.await("the network scan has finished", () -> tour.text("scan-status").startsWith("Found "));
         assertEquals(
                 List.of("192.168.5.1", "192.168.5.11", "192.168.5.12", "192.168.5.13"),
                 Fx.get(() -> app.window().session().draft().occupancyProperty().get().devices().keySet().stream()
                         .map(Object::toString)
                         .limit(4)
                         .toList()));
-        assertEquals("look", keyboard.focusedId());
+        assertEquals("scan", keyboard.focusedId());
         app.screenshot("network");
         keyboard.tabTo("name").press(KeyCode.ENTER);
     }
@@ -260,7 +260,7 @@ class KeyboardTourIT {
                 "provider-open",
                 "provider-permission",
                 "provider-permission-copy",
-                "rehearse");
+                "dns-test-run");
         keyboard.tabTo("add-service").press(KeyCode.ENTER);
         assertEquals("services-name-0", keyboard.focusedId());
         keyboard.type("nas")
@@ -350,9 +350,9 @@ class KeyboardTourIT {
         tour.assertTabReaches("component-k3s");
         assertTabReachesFrameAnd(
                 "changes-scroll",
-                "review-again",
+                "review-refresh",
                 "changes-search",
-                "fold-node1",
+                "toggle-node1",
                 "order-keep",
                 "review-files-more",
                 "all-steps",
@@ -456,7 +456,7 @@ class KeyboardTourIT {
         tour.toggleFault("node-dies");
         keyboard.tabTo("run-card-retry").press(KeyCode.ENTER);
         assertEquals("component-k3s", keyboard.focusedId());
-        Fx.await("the cluster is ready", () -> tour.text("next").equals(TEXTS.get("run.show-proof")));
+        Fx.await("the cluster is ready", () -> tour.text("next").equals(TEXTS.get("run.show-summary")));
         app.screenshot("run-finished");
         keyboard.tabTo("next").press(KeyCode.ENTER);
     }
@@ -476,10 +476,10 @@ class KeyboardTourIT {
                 "done-link-argo-cd-open",
                 "done-link-traefik-open",
                 "done-hosts-copy",
-                "done-authority-save",
+                "done-ca-save",
                 "done-password-show",
                 "theme");
-        assertEquals("11 of 11", tour.text("done-proved"));
+        assertEquals("11 of 11", tour.text("done-verified"));
         app.screenshot("done-end");
         showAndDeletePassword();
         app.reportNodeOffline("node2");
@@ -495,23 +495,23 @@ class KeyboardTourIT {
         keyboard.press(KeyCode.ENTER);
         Fx.await("the kubeconfig is merged", () -> app.scene().lookup("#done-merged") != null);
         app.desktop.chosenPath = Optional.of(folder);
-        keyboard.tabTo("done-authority-save").press(KeyCode.ENTER);
+        keyboard.tabTo("done-ca-save").press(KeyCode.ENTER);
         Fx.await(
                 "the CA certificate is saved",
                 () -> Files.exists(folder.resolve("practice-ca.crt"))
-                        && app.scene().lookup("#done-authority-saved .h-done") != null);
+                        && app.scene().lookup("#done-ca-saved .h-done") != null);
     }
 
     private void visitCluster() {
         keyboard.tabTo("next").press(KeyCode.ENTER);
-        tour.awaitPage(PageId.CLUSTER, "cluster-look");
+        tour.awaitPage(PageId.CLUSTER, "cluster-refresh");
         Fx.await(
                 "the health check has finished",
                 () -> tour.text("cluster-age").startsWith("Updated")
                         && tour.text("cluster-headline").contains("Healthy"));
         tour.assertTabReaches(
-                "cluster-look",
-                "cluster-growth",
+                "cluster-refresh",
+                "cluster-add-node",
                 "cluster-more",
                 "open-all-clusters",
                 "section-overview",
@@ -523,29 +523,30 @@ class KeyboardTourIT {
         app.screenshot("cluster");
         app.screenshotSmall("cluster-small");
         visitSections();
-        openSection("nodes", "cluster-members", "cluster-removal", "cluster-drill");
+        openSection("nodes", "cluster-members", "cluster-removal", "cluster-failover-test");
         keyboard.tabTo("cluster-removal").press(KeyCode.ENTER);
-        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
-        assertEquals("aftercare-cancel", keyboard.focusedId());
+        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#maintenance-dialog") != null);
+        assertEquals("maintenance-cancel", keyboard.focusedId());
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
-        keyboard.tabTo("aftercare-node").press(KeyCode.DOWN).press(KeyCode.DOWN);
-        keyboard.tabTo("aftercare-fewer").press(KeyCode.SPACE);
-        keyboard.tabTo("aftercare-typed").type("node2");
+        keyboard.tabTo("maintenance-node").press(KeyCode.DOWN).press(KeyCode.DOWN);
+        keyboard.tabTo("maintenance-fewer").press(KeyCode.SPACE);
+        keyboard.tabTo("maintenance-typed").type("node2");
         Screenshots.settle(app.stage());
         Fx.await(
                 "the node's volumes are listed",
-                () -> !app.scene().lookup("#aftercare-go").isDisabled());
-        tour.assertTabCycle("aftercare-node", "aftercare-fewer", "aftercare-typed", "aftercare-cancel", "aftercare-go");
+                () -> !app.scene().lookup("#maintenance-go").isDisabled());
+        tour.assertTabCycle(
+                "maintenance-node", "maintenance-fewer", "maintenance-typed", "maintenance-cancel", "maintenance-go");
         app.screenshot("cluster-remove");
         keyboard.press(KeyCode.ESCAPE);
-        Fx.await("the dialog is closed", () -> app.scene().lookup("#aftercare-dialog") == null);
+        Fx.await("the dialog is closed", () -> app.scene().lookup("#maintenance-dialog") == null);
         assertEquals("cluster-removal", keyboard.focusedId());
         openSection("overview", "component-k3s");
         visitAddNode();
         keyboard.tabTo("cluster-more").press(KeyCode.SPACE).press(KeyCode.UP).press(KeyCode.ENTER);
-        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
+        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#maintenance-dialog") != null);
         app.screenshot("cluster-uninstall");
         keyboard.press(KeyCode.ESCAPE);
         assertEquals("cluster-more", keyboard.focusedId());
@@ -555,13 +556,15 @@ class KeyboardTourIT {
                 () -> tour.problemCount() > 0
                         && tour.text("cluster-headline").contains("Degraded")
                         && tour.text("cluster-age").equals("Updated just now"));
-        assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "the page itself offers the repair");
+        assertFalse(
+                Fx.get(() -> app.scene().lookup("#guide-inject-fault").isVisible()),
+                "the page itself offers the repair");
         app.screenshot("cluster-away");
     }
 
     private void visitSections() {
         openSection("network", "open-page-network");
-        openSection("access", "done-link-argo-cd-open", "done-authority-save", "done-server-copy");
+        openSection("access", "done-link-argo-cd-open", "done-ca-save", "done-server-copy");
         openSection("backups", "cluster-snapshot", "cluster-kit-check", "cluster-sealing-key");
         openSection("history", "history-runs", "history-log", "history-log-copy");
         Fx.await(
@@ -572,7 +575,7 @@ class KeyboardTourIT {
         tour.awaitPage(PageId.NETWORK, "name");
         app.screenshotSmall("cluster-edit-small");
         keyboard.tabTo("open-dashboard").press(KeyCode.ENTER);
-        tour.awaitPage(PageId.CLUSTER, "cluster-look");
+        tour.awaitPage(PageId.CLUSTER, "cluster-refresh");
         Fx.await("the dry run has finished", () -> tour.text("cluster-drift").equals("No drift"));
     }
 
@@ -585,9 +588,11 @@ class KeyboardTourIT {
 
     /** Walks through the dialog without adding the node. The checks look the same as on the Nodes page. */
     private void visitAddNode() {
-        keyboard.tabTo("cluster-growth").press(KeyCode.ENTER);
-        Fx.await("the Add Node dialog is shown", () -> app.scene().lookup("#growth-dialog") != null);
-        Fx.await("the new node's IP is probed", () -> tour.text("growth-there").equals(TEXTS.get("growth.there.open")));
+        keyboard.tabTo("cluster-add-node").press(KeyCode.ENTER);
+        Fx.await("the Add Node dialog is shown", () -> app.scene().lookup("#add-node-dialog") != null);
+        Fx.await(
+                "the new node's IP is probed",
+                () -> tour.text("add-node-probe").equals(TEXTS.get("add-node.probe.open")));
         Screenshots.settle(app.stage());
         assertEquals(
                 List.of(),
@@ -600,29 +605,29 @@ class KeyboardTourIT {
                         "nodes-host",
                         "nodes-role-agent",
                         "test-connection",
-                        "growth-cancel",
-                        "growth-next")),
+                        "add-node-cancel",
+                        "add-node-next")),
                 tabStops::toString);
-        assertFalse(tabStops.contains("cluster-look"), tabStops::toString);
+        assertFalse(tabStops.contains("cluster-refresh"), tabStops::toString);
         app.screenshot("add-node");
-        keyboard.tabTo("growth-next").press(KeyCode.ENTER);
+        keyboard.tabTo("add-node-next").press(KeyCode.ENTER);
         tour.awaitHostKeyDialog();
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
         Fx.await(
                 "the preflight checks have finished",
-                () -> !Fx.get(() -> app.scene().lookup("#growth-next").isDisabled()));
+                () -> !Fx.get(() -> app.scene().lookup("#add-node-next").isDisabled()));
         app.screenshot("cluster-add-checks");
-        keyboard.tabTo("growth-next").press(KeyCode.ENTER);
+        keyboard.tabTo("add-node-next").press(KeyCode.ENTER);
         Fx.await(
                 "the dry run has finished",
-                () -> app.scene().lookup("#growth-others") instanceof Labeled others
+                () -> app.scene().lookup("#add-node-others") instanceof Labeled others
                         && others.getText().startsWith("0 changes"));
         Fx.await(
                 "the age of the health check has advanced",
                 () -> tour.text("cluster-age").endsWith(" s ago"));
         app.screenshot("cluster-add-review");
         keyboard.press(KeyCode.ESCAPE);
-        Fx.await("the dialog is closed", () -> app.scene().lookup("#growth-dialog") == null);
+        Fx.await("the dialog is closed", () -> app.scene().lookup("#add-node-dialog") == null);
         assertEquals(3, app.window().session().draft().get().nodes().size());
     }
 

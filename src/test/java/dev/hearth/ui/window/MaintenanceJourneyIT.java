@@ -241,7 +241,7 @@ class MaintenanceJourneyIT {
     @Test
     void runsFailoverTestAndUninstallOnRunPage() throws Exception {
         awaitHealthCheck();
-        fxThread.run(() -> maintenance.openAndConfirm(OperationType.DRILL, "", "", false));
+        fxThread.run(() -> maintenance.openAndConfirm(OperationType.FAILOVER_TEST, "", "", false));
         assertTrue(outcomes.take());
         fxThread.run(() -> maintenance.openAndConfirm(
                 OperationType.UNINSTALL, "", draft.get().name(), false));

@@ -80,7 +80,7 @@ class PageStatesIT {
                 },
                 window -> {});
         state.assertShows("open-home", "home");
-        state.assertShows("unread", "clusters/attic/draft.yaml");
+        state.assertShows("unreadable", "clusters/attic/draft.yaml");
     }
 
     @Test
@@ -212,10 +212,10 @@ class PageStatesIT {
                     window.session.wizard().next();
                     layOut(window);
                     click(window, "#preflight-run");
-                    click(window, "#preflight-figures-show");
+                    click(window, "#preflight-details-show");
                 });
         state.assertProblems();
-        state.assertShows("preflight-figures", "Debian 12", "1500");
+        state.assertShows("preflight-details", "Debian 12", "1500");
     }
 
     @Test
@@ -399,7 +399,7 @@ class PageStatesIT {
                     window.session.openNew(
                             UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "agent", "", "none", "")));
                     layOut(window);
-                    click(window, "#look");
+                    click(window, "#scan");
                     window.session.wizard().next();
                     layOut(window);
                     click(window, "#hosts");
@@ -416,10 +416,10 @@ class PageStatesIT {
         Consumer<SessionFixture> scanned = window -> {
             window.session.openNew(UiSamples.draft());
             layOut(window);
-            click(window, "#look");
+            click(window, "#scan");
         };
         PageState map = screenshot("network-looked", PageId.NETWORK, PageStatesIT::withDevicesOnLan, scanned);
-        map.assertShows("look-said", "6");
+        map.assertShows("scan-status", "6");
         map.assertHidden("map-table");
         PageState table = screenshot(
                 "network-table",
@@ -444,7 +444,7 @@ class PageStatesIT {
                     layOut(window);
                     ((ScrollPane) window.session.view().lookup("#network-scroll")).setVvalue(1);
                 }));
-        recipe.assertShows("router-recipe", "IPv4 Settings", "192.168.1.100", "192.168.1.199");
+        recipe.assertShows("router-instructions", "IPv4 Settings", "192.168.1.100", "192.168.1.199");
         recipe.assertShows("router-leases", "192.168.1.150");
     }
 
@@ -509,7 +509,7 @@ class PageStatesIT {
                             List.of(),
                             window.session.wizard().currentPage().problems().getValue());
                     assertEquals(
-                            PageStatus.ASKED,
+                            PageStatus.SECRETS_MISSING,
                             window.session.wizard().stateOf(PageId.RECOVERY).get());
                 });
     }
@@ -528,7 +528,7 @@ class PageStatesIT {
     @Test
     void clusterShowsSuggestedReplicaIncreases() {
         PageState state = screenshot(
-                "cluster-copies",
+                "cluster-replicas",
                 PageId.CLUSTER,
                 () -> {
                     FakeAdapters adapters = withPinnedHostKeys();
@@ -575,9 +575,9 @@ class PageStatesIT {
                     layOut(window);
                     click(window, "#open-home");
                 });
-        state.assertShows("cluster-copies", "apps/blog/db.yaml:5", "apps/manifests/longhorn.yaml:19");
-        state.assertEnabled("copies-postgres-push");
-        state.assertEnabled("copies-argocd-push");
+        state.assertShows("cluster-replicas", "apps/blog/db.yaml:5", "apps/manifests/longhorn.yaml:19");
+        state.assertEnabled("replicas-postgres-push");
+        state.assertEnabled("replicas-argocd-push");
     }
 
     private static FakeAdapters withPreflightReport(Preflight.Report report) {

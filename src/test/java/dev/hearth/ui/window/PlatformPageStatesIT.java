@@ -100,10 +100,10 @@ class PlatformPageStatesIT {
     @Test
     void certificatesShowsRunningDnsTest() {
         PageState state = screenshot(
-                "certificates-rehearsing",
+                "certificates-dns-test-running",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> {
+                adapters -> adapters.dnsCredentialTests = (request, watcher) -> {
                     watcher.onPoll(
                             List.of(
                                     new ServerPropagation(FIRST, Duration.ofMillis(3200)),
@@ -116,21 +116,21 @@ class PlatformPageStatesIT {
                     // Clear the interrupt flag, which the page has set as if this were its own worker thread.
                     Thread.interrupted();
                     assertNull(
-                            window.session.view().lookup("#rehearsal-result .h-running"),
+                            window.session.view().lookup("#dns-test-result .h-running"),
                             "the busy indicator appears only after a delay");
                     window.readyForScreenshot =
-                            () -> window.session.view().lookup("#rehearsal-result .h-running") != null;
+                            () -> window.session.view().lookup("#dns-test-result .h-running") != null;
                 });
-        state.assertShows("rehearsal-result", "ns-1.awsdns-01.org", "3.2 s", "ns-2.awsdns-02.net");
+        state.assertShows("dns-test-result", "ns-1.awsdns-01.org", "3.2 s", "ns-2.awsdns-02.net");
     }
 
     @Test
     void certificatesShowsSuccessfulDnsTest() {
         PageState state = screenshot(
-                "certificates-rehearsed",
+                "certificates-dns-test-passed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> new Result(
+                adapters -> adapters.dnsCredentialTests = (request, watcher) -> new Result(
                         new DnsZone("Z1", "example.com"),
                         List.of(
                                 new ServerPropagation(FIRST, Duration.ofMillis(3200)),
@@ -140,8 +140,8 @@ class PlatformPageStatesIT {
                         true),
                 PlatformPageStatesIT::testDnsCredentials);
         state.assertProblems();
-        state.assertStatus("rehearsal-result", "h-done");
-        state.assertShows("rehearsal-result", "3.2 s", "5.1 s", "example.com");
+        state.assertStatus("dns-test-result", "h-done");
+        state.assertShows("dns-test-result", "3.2 s", "5.1 s", "example.com");
     }
 
     @Test
@@ -150,7 +150,7 @@ class PlatformPageStatesIT {
                 "certificates-failed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> {
+                adapters -> adapters.dnsCredentialTests = (request, watcher) -> {
                     throw Problem.blocking(
                                     ProblemCode.DNS_CREDENTIAL_FORBIDDEN,
                                     Map.of(
@@ -164,7 +164,7 @@ class PlatformPageStatesIT {
                 },
                 PlatformPageStatesIT::testDnsCredentials);
         state.assertProblems(ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
-        state.assertShows("rehearsal-result", "route53:ChangeResourceRecordSets");
+        state.assertShows("dns-test-result", "route53:ChangeResourceRecordSets");
     }
 
     @Test
@@ -378,7 +378,7 @@ class PlatformPageStatesIT {
         PageState state = screenshot(
                 "recovery-filled",
                 PageId.RECOVERY,
-                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
+                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the safe", "")),
                 adapters -> {},
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
@@ -391,9 +391,9 @@ class PlatformPageStatesIT {
     @Test
     void recoveryShowsExistingKit() {
         PageState state = screenshot(
-                "recovery-there",
+                "recovery-existing",
                 PageId.RECOVERY,
-                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
+                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the safe", "")),
                 adapters ->
                         adapters.recoveryKits.add(Path.of("~/hearth-home.kit.age"), "lantern-orbit-mussel-thirteen"),
                 window -> {
@@ -402,7 +402,7 @@ class PlatformPageStatesIT {
                     window.session.view().lookup("#recovery-passphrase").requestFocus();
                 });
         state.assertProblems();
-        state.assertShows("recovery-there", "sealing-keys.yaml", "server-token");
+        state.assertShows("recovery-existing", "sealing-keys.yaml", "server-token");
         state.assertEnabled("recovery-start-from");
     }
 
@@ -412,7 +412,7 @@ class PlatformPageStatesIT {
                 "recovery-locked",
                 PageId.RECOVERY,
                 Platform.empty()
-                        .withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "/mnt/stick/old.kit.age")),
+                        .withRecovery(new ClusterDraft.Recovery("", "USB stick in the safe", "/mnt/stick/old.kit.age")),
                 adapters -> adapters.recoveryKits.add(Path.of("~/hearth-home.kit.age"), "forgotten"),
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
@@ -421,7 +421,7 @@ class PlatformPageStatesIT {
                     window.session.view().lookup("#recovery-restore-passphrase").requestFocus();
                     window.session.view().lookup("#recovery-passphrase").requestFocus();
                     assertTrue(
-                            window.session.view().lookup("#recovery-there").isVisible(),
+                            window.session.view().lookup("#recovery-existing").isVisible(),
                             "the hint for a lost passphrase is shown");
                 });
         state.assertProblems(ProblemCode.KIT_PASSPHRASE_WRONG, ProblemCode.KIT_MISSING);
@@ -458,7 +458,7 @@ class PlatformPageStatesIT {
 
     private static void testDnsCredentials(SessionFixture window) {
         type(window, "#certificates-credential", "secret");
-        click(window, "#rehearse");
+        click(window, "#dns-test-run");
     }
 
     private static void click(SessionFixture window, String selector) {

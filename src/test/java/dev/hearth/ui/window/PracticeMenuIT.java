@@ -52,7 +52,7 @@ class PracticeMenuIT {
             });
             Fx.await("Practice mode has started", () -> app.window().session() != realSession);
             WizardSession first = app.window().session();
-            choose(app, "practice-anew");
+            choose(app, "practice-start-over");
             Fx.await("a new Practice session has started", () -> app.window().session() != first);
             assertEquals("practice", app.window().session().draft().get().name());
             choose(app, "practice-leave");
@@ -69,10 +69,10 @@ class PracticeMenuIT {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             assertEquals("Practice", badgeText(app));
-            choose(app, "mishap-vip-taken");
+            choose(app, "fault-vip-taken");
             assertEquals("Practice: 1 fault active", badgeText(app));
-            app.screenshot("practice-story");
-            choose(app, "mishap-slow-join");
+            app.screenshot("practice-guide");
+            choose(app, "fault-slow-join");
             assertEquals("Practice: 2 faults active", badgeText(app));
         }
     }
@@ -88,7 +88,7 @@ class PracticeMenuIT {
                             .toList());
             assertEquals(SimulatedFault.values().length, faults.size(), "add new faults to FaultInjectionMenu.GROUPS");
             faults.forEach(item ->
-                    assertEquals(TEXTS.get(item.getId().replace("mishap-", "mishap.") + ".short"), item.getText()));
+                    assertEquals(TEXTS.get(item.getId().replace("fault-", "fault.") + ".short"), item.getText()));
         }
     }
 
@@ -105,14 +105,14 @@ class PracticeMenuIT {
             // Mark all pages as reached, so that every entry of the step list shows a summary line.
             Fx.run(() -> wizard.reopen(wizard.pageIds(), PageId.NETWORK));
             app.resize(AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT);
-            choose(app, "mishap-vip-taken");
+            choose(app, "fault-vip-taken");
             for (SimulatedFault fault : SimulatedFault.values()) {
                 String faultKey =
-                        "mishap." + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
-                Fx.run(() -> ((Labeled) app.find("story-text"))
+                        "fault." + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                Fx.run(() -> ((Labeled) app.find("guide-text"))
                         .setText(german.get(
-                                "story.chosen",
-                                Map.of("mishap", german.get(faultKey), "next", german.get(faultKey + ".next")))));
+                                "guide.fault-injected",
+                                Map.of("fault", german.get(faultKey), "next", german.get(faultKey + ".next")))));
                 Screenshots.settle(app.stage());
                 assertEquals(
                         List.of(),
@@ -126,7 +126,7 @@ class PracticeMenuIT {
     void dnsCredentialFaultFillsInCredential() {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
-            choose(app, "mishap-dns-key-read-only");
+            choose(app, "fault-dns-key-read-only");
             assertEquals(
                     PageId.CERTIFICATES,
                     app.window().session().wizard().currentProperty().get());
@@ -142,10 +142,10 @@ class PracticeMenuIT {
             assertEquals(
                     "The DNS credentials are read-only. Test the DNS credentials on the DNS & certificates page.",
                     guideText(app));
-            fire(app, "rehearse");
+            fire(app, "dns-test-run");
             awaitGuideNamesProblem(app, "Access denied by Amazon Route 53: missing permission");
-            fire(app, "story-mend");
-            assertEquals(TEXTS.get("story.mended"), guideText(app));
+            fire(app, "guide-clear-fault");
+            assertEquals(TEXTS.get("guide.fault-cleared"), guideText(app));
         }
     }
 
@@ -153,12 +153,12 @@ class PracticeMenuIT {
     void acmeRateLimitFaultIsTriggeredDuringBuild() throws Exception {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
-            choose(app, "mishap-acme-rate-limit");
+            choose(app, "fault-acme-rate-limit");
             PreparedPlan prepared = app.plan();
             Fx.run(() -> app.window().session().startRun(prepared));
             awaitGuideNamesProblem(app, "ACME rate limit reached for home.example.com");
-            fire(app, "story-mend");
-            assertEquals(TEXTS.get("story.mended"), guideText(app));
+            fire(app, "guide-clear-fault");
+            assertEquals(TEXTS.get("guide.fault-cleared"), guideText(app));
         }
     }
 
@@ -166,7 +166,7 @@ class PracticeMenuIT {
     void gitHostKeyFaultConfiguresRepository() {
         try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
-            choose(app, "mishap-git-host-key-changed");
+            choose(app, "fault-git-host-key-changed");
             assertEquals(
                     PageId.GIT,
                     app.window().session().wizard().currentProperty().get());
@@ -183,11 +183,13 @@ class PracticeMenuIT {
      * @param title the problem title, with its placeholders filled in
      */
     private static void awaitGuideNamesProblem(AppFixture app, String title) {
-        Fx.await("Detected: " + title, () -> guideText(app).equals(TEXTS.get("story.named", Map.of("problem", title))));
+        Fx.await(
+                "Detected: " + title,
+                () -> guideText(app).equals(TEXTS.get("guide.fault-detected", Map.of("problem", title))));
     }
 
     private static String guideText(AppFixture app) {
-        return ((Labeled) app.find("story-text")).getText();
+        return ((Labeled) app.find("guide-text")).getText();
     }
 
     private static void fire(AppFixture app, String id) {

@@ -46,14 +46,14 @@ class ProblemDialogIT {
             app.keyboard.tabTo("welcome-open-file");
             Fx.run(() -> app.window().showProblem(fault("7QK2-M0ZD")));
             Fx.run(() -> app.window().showProblem(fault("0000-0000")));
-            assertEquals("problem-go-on", app.keyboard.focusedId());
+            assertEquals("problem-continue", app.keyboard.focusedId());
             assertEquals(
                     List.of(),
                     Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
             app.screenshot("fault");
             app.keyboard.tabTo("problem-folder").press(KeyCode.SPACE);
             assertEquals(List.of("/home/robin/.local/state/hearth/faults"), app.desktop.browsed);
-            app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
+            app.keyboard.tabTo("problem-continue").press(KeyCode.SPACE);
             assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")), "two internal errors open only one dialog");
             assertEquals("welcome-open-file", app.keyboard.focusedId());
         }
@@ -77,7 +77,7 @@ class ProblemDialogIT {
             Screenshots.settle(app.stage());
             app.keyboard.tabTo("unsaved").press(KeyCode.SPACE);
             app.screenshot("unsaved");
-            app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
+            app.keyboard.tabTo("problem-continue").press(KeyCode.SPACE);
             assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")));
             assertCloseIsGuarded(app, stick);
             try (Stream<Path> files = Files.list(stick)) {
@@ -101,7 +101,7 @@ class ProblemDialogIT {
         List<String> closed = new CopyOnWriteArrayList<>();
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("once"))));
         Fx.await("the unsaved changes dialog is shown", () -> app.scene().lookup("#unsaved-dialog") != null);
-        assertEquals("unsaved-again", app.keyboard.focusedId());
+        assertEquals("unsaved-retry", app.keyboard.focusedId());
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
@@ -113,7 +113,7 @@ class ProblemDialogIT {
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("again"))));
         Fx.await("the unsaved changes dialog is shown again", () -> app.scene().lookup("#unsaved-dialog") != null);
         app.desktop.chosenPath = Optional.of(folder);
-        app.keyboard.tabTo("unsaved-elsewhere").press(KeyCode.SPACE);
+        app.keyboard.tabTo("unsaved-save-as").press(KeyCode.SPACE);
         Fx.await("the window closes", () -> closed.equals(List.of("again")));
     }
 }

@@ -47,7 +47,7 @@ class ReopenNavigationIT {
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-home");
-        click(stage, "#cluster-asked-nodes");
+        click(stage, "#cluster-secret-needed-nodes");
         assertEquals(
                 "ssh-passphrase", Fx.get(() -> stage.getScene().getFocusOwner().getId()));
         Fx.run(stage::close);
@@ -116,7 +116,7 @@ class ReopenNavigationIT {
             click(stage, "#step-review");
         }
         adapters.accessProblem = Optional.empty();
-        click(stage, "#review-again");
+        click(stage, "#review-refresh");
         assertEquals("C_ontinue: 19 changes left", ((Labeled) stage.getScene().lookup("#next")).getText());
         Fx.run(stage::close);
     }

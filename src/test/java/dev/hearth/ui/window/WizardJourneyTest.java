@@ -368,7 +368,8 @@ class WizardJourneyTest {
         WizardViewModel fullWizard = new WizardViewModel(draft, List.of(network, recovery, review));
         draft.set(UiSamples.draft());
         fullWizard.reopen(List.of(PageId.NETWORK, PageId.RECOVERY), PageId.REVIEW);
-        assertEquals(PageStatus.ASKED, fullWizard.stateOf(PageId.RECOVERY).get());
+        assertEquals(
+                PageStatus.SECRETS_MISSING, fullWizard.stateOf(PageId.RECOVERY).get());
         draft.edit(current -> current.withName(""));
         assertEquals(PageStatus.ERROR, fullWizard.stateOf(PageId.NETWORK).get(), "invalid settings are still errors");
         draft.set(UiSamples.draft());

@@ -75,23 +75,23 @@ class PracticeGuideTest {
 
     @Test
     void advancesThroughPhasesAsFaultIsReportedAndCleared() {
-        assertEquals(Phase.BEGIN, phase());
+        assertEquals(Phase.NOT_STARTED, phase());
         guide.setEnabled(vipFault, true);
-        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(Phase.FAULT_INJECTED, phase());
         problems.set(List.of(EXISTING_PROBLEM));
-        assertEquals(Phase.CHOSEN, phase(), "a problem that existed before is not attributed to the fault");
+        assertEquals(Phase.FAULT_INJECTED, phase(), "a problem that existed before is not attributed to the fault");
         problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.NAMED, phase());
+        assertEquals(Phase.FAULT_DETECTED, phase());
         assertEquals(Optional.of(VIP_TAKEN_PROBLEM), guide.stateProperty().get().reportedProblem());
         guide.clearFaults();
-        assertEquals(Phase.MENDED, phase());
+        assertEquals(Phase.FAULT_CLEARED, phase());
         assertEquals(0, guide.activeFaultCount());
         problems.set(List.of(VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.MENDED, phase(), "the phase is kept until the check runs again");
+        assertEquals(Phase.FAULT_CLEARED, phase(), "the phase is kept until the check runs again");
         problems.set(List.of());
-        assertEquals(Phase.BEGIN, phase());
+        assertEquals(Phase.NOT_STARTED, phase());
         guide.setEnabled(slowJoinFault, true);
-        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(Phase.FAULT_INJECTED, phase());
     }
 
     @Test
@@ -101,13 +101,13 @@ class PracticeGuideTest {
         problems.set(List.of(EXISTING_PROBLEM, unreachable));
         assertEquals(Optional.of(unreachable), guide.stateProperty().get().reportedProblem());
         problems.set(List.of(EXISTING_PROBLEM));
-        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(Phase.FAULT_INJECTED, phase());
         problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
         assertEquals(Optional.of(VIP_TAKEN_PROBLEM), guide.stateProperty().get().reportedProblem());
         problems.set(List.of(EXISTING_PROBLEM));
         vipFault.setEnabled(false, draft.get());
         problems.set(List.of());
-        assertEquals(Phase.MENDED, phase(), "Hearth itself fixed the fault during a successful run");
+        assertEquals(Phase.FAULT_CLEARED, phase(), "Hearth itself fixed the fault during a successful run");
     }
 
     @Test
@@ -120,14 +120,14 @@ class PracticeGuideTest {
         };
         guide.setEnabled(vipFault, true);
         problems.set(List.of(Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "place"))));
-        assertEquals(Phase.CHOSEN, phase(), "missing input is not attributed to the fault");
+        assertEquals(Phase.FAULT_INJECTED, phase(), "missing input is not attributed to the fault");
         guide.setEnabled(specificFault, true);
         problems.set(List.of(VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.CHOSEN, phase(), "the problem belongs to a different fault");
+        assertEquals(Phase.FAULT_INJECTED, phase(), "the problem belongs to a different fault");
         problems.set(List.of(
                 VIP_TAKEN_PROBLEM,
                 Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", "git.example.com"))));
-        assertEquals(Phase.NAMED, phase());
+        assertEquals(Phase.FAULT_DETECTED, phase());
     }
 
     @Test
@@ -165,9 +165,9 @@ class PracticeGuideTest {
         PracticeGuide otherGuide = new PracticeGuide(List.of(fault), draft, wizard);
         draft.edit(current -> current.withName("old"));
         otherGuide.setEnabled(fault, true);
-        assertEquals(Phase.CHOSEN, otherGuide.stateProperty().get().phase());
+        assertEquals(Phase.FAULT_INJECTED, otherGuide.stateProperty().get().phase());
         draft.edit(current -> current.withName("new"));
-        assertEquals(Phase.MENDED, otherGuide.stateProperty().get().phase());
+        assertEquals(Phase.FAULT_CLEARED, otherGuide.stateProperty().get().phase());
         assertFalse(fault.isEnabled(), "otherwise the fault could not be enabled again");
     }
 
@@ -184,10 +184,10 @@ class PracticeGuideTest {
         guide.setEnabled(vipFault, true);
         guide.setEnabled(slowJoinFault, true);
         guide.setEnabled(slowJoinFault, false);
-        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(Phase.FAULT_INJECTED, phase());
         assertEquals(1, guide.activeFaultCount());
         guide.clearFaults();
-        assertEquals(Phase.MENDED, phase());
+        assertEquals(Phase.FAULT_CLEARED, phase());
     }
 
     @Test
@@ -196,7 +196,7 @@ class PracticeGuideTest {
         problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
         guide.setEnabled(slowJoinFault, true);
         assertEquals(Optional.of(slowJoinFault), guide.stateProperty().get().fault());
-        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(Phase.FAULT_INJECTED, phase());
         guide.setEnabled(slowJoinFault, false);
         assertEquals(Optional.of(vipFault), guide.stateProperty().get().fault());
         assertEquals(
@@ -213,27 +213,28 @@ class PracticeGuideTest {
         guide.setEnabled(vipFault, true);
         guide.clearFaults();
         wizard.navigateTo(PageId.CLUSTER);
-        assertEquals(Phase.STANDS, phase());
+        assertEquals(Phase.CLUSTER_RUNNING, phase());
         clusterProblems.set(List.of(EXISTING_PROBLEM));
-        assertEquals(Phase.NAMED, phase(), "a problem is also shown if no fault was injected");
+        assertEquals(Phase.FAULT_DETECTED, phase(), "a problem is also shown if no fault was injected");
         clusterProblems.set(List.of());
-        assertEquals(Phase.STANDS, phase());
+        assertEquals(Phase.CLUSTER_RUNNING, phase());
         guide.setEnabled(slowJoinFault, true);
         clusterProblems.set(List.of(VIP_TAKEN_PROBLEM));
-        assertEquals(Phase.NAMED, phase());
+        assertEquals(Phase.FAULT_DETECTED, phase());
         guide.clearFaults();
-        assertEquals(Phase.MENDED, phase(), "the phase is kept until the cluster is refreshed");
+        assertEquals(Phase.FAULT_CLEARED, phase(), "the phase is kept until the cluster is refreshed");
         clusterProblems.set(List.of());
-        assertEquals(Phase.STANDS, phase());
+        assertEquals(Phase.CLUSTER_RUNNING, phase());
     }
 
     @Test
     void stopsSuggestingFourthMachineOnceItIsAdded() {
         wizard.navigateTo(PageId.CLUSTER);
-        assertEquals(PracticeGuide.Phase.STANDS, guide.stateProperty().get().phase());
+        assertEquals(
+                PracticeGuide.Phase.CLUSTER_RUNNING, guide.stateProperty().get().phase());
         draft.edit(current -> current.withNodes(IntStream.rangeClosed(1, 4)
                 .mapToObj(i -> UiSamples.node("node" + i, "192.168.1.1" + i))
                 .toList()));
-        assertEquals(PracticeGuide.Phase.GROWN, guide.stateProperty().get().phase());
+        assertEquals(PracticeGuide.Phase.NODE_ADDED, guide.stateProperty().get().phase());
     }
 }

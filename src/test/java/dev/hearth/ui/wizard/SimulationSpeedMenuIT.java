@@ -24,13 +24,13 @@ class SimulationSpeedMenuIT {
         try (PracticeAdapters adapters = PracticeAdapters.create()) {
             SimulationSpeed speed = adapters.simulationSpeed().orElseThrow();
             SimulationSpeedMenu speedMenu = new SimulationSpeedMenu(speed, Texts.forLocale(Locale.ENGLISH));
-            Menu menu = Fx.get(() -> speedMenu.menu("pace"));
-            MenuButton button = Fx.get(() -> speedMenu.button("story-pace"));
+            Menu menu = Fx.get(() -> speedMenu.menu("speed"));
+            MenuButton button = Fx.get(() -> speedMenu.button("guide-speed"));
             assertEquals(
-                    List.of("pace-1", "pace-5", "pace-20"),
+                    List.of("speed-1", "speed-5", "speed-20"),
                     menu.getItems().stream().map(MenuItem::getId).toList());
             assertEquals(
-                    List.of("pace-5"),
+                    List.of("speed-5"),
                     menu.getItems().stream()
                             .filter(item -> ((RadioMenuItem) item).isSelected())
                             .map(MenuItem::getId)
@@ -41,7 +41,7 @@ class SimulationSpeedMenuIT {
             Fx.run(() -> button.getItems().getFirst().fire());
             assertEquals("1×", Fx.get(button::getText));
             assertEquals(
-                    List.of("pace-1"),
+                    List.of("speed-1"),
                     menu.getItems().stream()
                             .filter(item -> ((RadioMenuItem) item).isSelected())
                             .map(MenuItem::getId)

@@ -23,7 +23,7 @@ class StepperItemIT {
                         .filter(state -> showsNumber(item, state, true))
                         .toList());
         assertEquals(
-                List.of(PageStatus.EMPTY, PageStatus.LEFT_OUT),
+                List.of(PageStatus.EMPTY, PageStatus.SKIPPED),
                 Arrays.stream(PageStatus.values())
                         .filter(state -> showsNumber(item, state, false))
                         .toList());
@@ -32,7 +32,7 @@ class StepperItemIT {
     private static boolean showsNumber(StepperItem item, PageStatus state, boolean current) {
         return Fx.get(() -> {
             item.show(state, current, true, "");
-            return item.getGraphic().lookup(".h-disc-number") != null;
+            return item.getGraphic().lookup(".h-step-badge-number") != null;
         });
     }
 }

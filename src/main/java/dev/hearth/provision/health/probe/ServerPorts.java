@@ -75,7 +75,7 @@ public record ServerPorts(Map<String, LocalNetwork.TcpProbeResult.State> byName)
     }
 
     public Set<String> silent() {
-        return inState(LocalNetwork.TcpProbeResult.State.SILENT);
+        return inState(LocalNetwork.TcpProbeResult.State.NO_RESPONSE);
     }
 
     private Set<String> inState(LocalNetwork.TcpProbeResult.State state) {

@@ -108,12 +108,12 @@ public final class AdoptedClusterRules {
 
     /**
      * Returns whether a server has the settings of a cluster that Hearth created. Only Hearth sets the etcd timing
-     * {@link EtcdTiming#QUICK}. {@link EtcdTiming#PATIENT} is the k3s default, which other installers also write
+     * {@link EtcdTiming#FAST}. {@link EtcdTiming#SLOW_DISK} is the k3s default, which other installers also write
      * explicitly, so it counts only together with the kubeconfig file mode that Hearth always sets.
      */
     public static boolean hasHearthSettings(K3sFlags server) {
-        return hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.QUICK.arguments())
-                || (hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.PATIENT.arguments())
+        return hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.FAST.arguments())
+                || (hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.SLOW_DISK.arguments())
                         && hasValues(server, NodeConfigs.KUBECONFIG_MODE, List.of(NodeConfigs.OWNER_ONLY)));
     }
 

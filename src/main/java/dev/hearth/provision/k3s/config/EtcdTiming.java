@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  */
 public enum EtcdTiming {
     /** The etcd defaults. */
-    QUICK(100, 1000),
+    FAST(100, 1000),
     /** The k3s defaults, for disks that may stall for a second. */
-    PATIENT(500, 5000);
+    SLOW_DISK(500, 5000);
 
     private final int heartbeat;
     private final int election;
@@ -38,7 +38,7 @@ public enum EtcdTiming {
                 .flatMap(k3s -> k3s.electionTimeoutMillis().stream())
                 .findFirst();
         return existingTimeout
-                .map(election -> election >= PATIENT.election ? PATIENT : QUICK)
+                .map(election -> election >= SLOW_DISK.election ? SLOW_DISK : FAST)
                 .orElseGet(() -> planned(spec));
     }
 
@@ -47,7 +47,7 @@ public enum EtcdTiming {
         boolean slow = spec.servers().stream()
                 .flatMap(server -> Stream.of("/res.media", "/res.fsync").map(server.name()::concat))
                 .anyMatch(spec.decisions().accepted()::contains);
-        return slow ? PATIENT : QUICK;
+        return slow ? SLOW_DISK : FAST;
     }
 
     /** Returns the values for {@code etcd-arg}. */
@@ -56,6 +56,6 @@ public enum EtcdTiming {
     }
 
     public KubeVipSettings kubeVip() {
-        return this == PATIENT ? KubeVipSettings.CONSERVATIVE : KubeVipSettings.DEFAULT;
+        return this == SLOW_DISK ? KubeVipSettings.CONSERVATIVE : KubeVipSettings.DEFAULT;
     }
 }

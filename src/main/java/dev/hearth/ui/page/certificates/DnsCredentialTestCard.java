@@ -41,13 +41,13 @@ final class DnsCredentialTestCard extends VBox {
         this.model = page.credentialTest();
         this.texts = texts;
         this.clock = clock;
-        runButton = Buttons.of("rehearse", Icon.RUN, texts.get("rehearsal.run"), page::toggleCredentialTest);
-        Buttons.withHelp(runButton, texts.get("help.rehearse"));
-        age.setId("rehearsal-age");
+        runButton = Buttons.of("dns-test-run", Icon.RUN, texts.get("dns-test.run"), page::toggleCredentialTest);
+        Buttons.withHelp(runButton, texts.get("help.dns-test-run"));
+        age.setId("dns-test-age");
         age.setMinWidth(USE_PREF_SIZE);
-        result.setId("rehearsal-result");
+        result.setId("dns-test-result");
         getChildren()
-                .add(new Card(Icon.VERIFYING, texts.get("rehearsal.title"), result).withHeaderControls(age, runButton));
+                .add(new Card(Icon.VERIFYING, texts.get("dns-test.title"), result).withHeaderControls(age, runButton));
         visibleProperty().bind(page.providerProperty().map(provider -> provider != DnsProviderOption.PRIVATE_CA));
         managedProperty().bind(visibleProperty());
         displayedState =
@@ -70,7 +70,7 @@ final class DnsCredentialTestCard extends VBox {
         age.setText(displayedState
                 .getValue()
                 .finishedAt()
-                .map(at -> texts.get("rehearsal.age", Map.of("age", RelativeTime.format(at, clock.instant(), texts))))
+                .map(at -> texts.get("dns-test.age", Map.of("age", RelativeTime.format(at, clock.instant(), texts))))
                 .orElse(""));
     }
 
@@ -80,7 +80,7 @@ final class DnsCredentialTestCard extends VBox {
     private void updateButton(State state) {
         boolean running = state.phase() == Phase.RUNNING;
         runButton.setText(texts.get(
-                running ? "rehearsal.stop" : state.phase() == Phase.NOT_RUN ? "rehearsal.run" : "rehearsal.again"));
+                running ? "dns-test.stop" : state.phase() == Phase.NOT_RUN ? "dns-test.run" : "dns-test.again"));
         runButton.setGraphic(
                 (running ? Icon.CANCELLED : state.phase() == Phase.NOT_RUN ? Icon.RUN : Icon.RETRY).create());
     }
@@ -90,24 +90,24 @@ final class DnsCredentialTestCard extends VBox {
         boolean running = state.phase() == Phase.RUNNING;
         result.getChildren().clear();
         switch (state.phase()) {
-            case NOT_RUN -> addStatus(Icon.NOT_CHECKED, "h-muted", texts.get("rehearsal.not-run"));
+            case NOT_RUN -> addStatus(Icon.NOT_CHECKED, "h-muted", texts.get("dns-test.not-run"));
             case RUNNING ->
                 addStatus(
                         Icon.RUNNING,
                         "h-running",
                         texts.get(
-                                state.observations().isEmpty() ? "rehearsal.asking" : "rehearsal.running",
+                                state.observations().isEmpty() ? "dns-test.creating" : "dns-test.running",
                                 Map.of("seconds", String.valueOf(state.elapsed().toSeconds()))));
             case PROPAGATED ->
                 addStatus(
                         model.isResultCurrent() ? Icon.OK : Icon.STALE,
                         model.isResultCurrent() ? "h-done" : "h-warn",
-                        texts.get(model.isResultCurrent() ? "rehearsal.seen" : "rehearsal.stale"));
+                        texts.get(model.isResultCurrent() ? "dns-test.passed" : "dns-test.stale"));
             case FAILED ->
                 addStatus(
                         model.isResultCurrent() ? Icon.ERROR : Icon.STALE,
                         model.isResultCurrent() ? "h-failed" : "h-warn",
-                        texts.get(model.isResultCurrent() ? "rehearsal.failed" : "rehearsal.stale"));
+                        texts.get(model.isResultCurrent() ? "dns-test.failed" : "dns-test.stale"));
         }
         state.observations().forEach(observation -> result.getChildren().add(nameServerRow(observation, running)));
         state.result().ifPresent(this::addResultDetails);
@@ -120,14 +120,14 @@ final class DnsCredentialTestCard extends VBox {
         result.getChildren()
                 .add(Labels.wrapping(
                         texts.get(
-                                "rehearsal.zone",
+                                "dns-test.zone",
                                 Map.of("zone", testResult.zone().name())),
                         "h-small",
                         "h-muted"));
         if (testResult.leftovers() > 0) {
             result.getChildren()
                     .add(Labels.wrapping(
-                            texts.get("rehearsal.leftovers", Map.of("count", String.valueOf(testResult.leftovers()))),
+                            texts.get("dns-test.leftovers", Map.of("count", String.valueOf(testResult.leftovers()))),
                             "h-small",
                             "h-muted"));
         }
@@ -143,9 +143,9 @@ final class DnsCredentialTestCard extends VBox {
         Duration elapsed = observation.visibleAfter();
         String statusText = elapsed != null
                 ? texts.get(
-                        "rehearsal.after",
+                        "dns-test.after",
                         Map.of("seconds", String.format(Locale.ROOT, "%.1f", elapsed.toMillis() / 1000.0)))
-                : texts.get(running ? "rehearsal.pending" : "rehearsal.unseen");
+                : texts.get(running ? "dns-test.pending" : "dns-test.not-found");
         String style = elapsed != null ? "h-done" : running ? "h-waiting" : "h-failed";
         HBox row = new HBox(
                 10,

@@ -171,7 +171,7 @@ public final class DnsCredentialTestViewModel {
     }
 
     void publishProblems() {
-        context.draft().reportProblems("rehearsal", problems());
+        context.draft().reportProblems("dns-test", problems());
     }
 
     /** The phases of the test, each of which is displayed differently. */

@@ -5,7 +5,7 @@ import dev.hearth.domain.problem.ProblemCode;
 
 /** Maps a failure of the DNS credential test to the field in which the user can correct it. */
 final class DnsProblemFields {
-    static final String CREDENTIAL_TEST = "rehearsal";
+    static final String CREDENTIAL_TEST = "dns-test";
 
     private DnsProblemFields() {}
 

@@ -68,9 +68,9 @@ final class ClusterHeader extends VBox {
         health.setId("cluster-health");
         age.setId("cluster-age");
         age.setMinWidth(Region.USE_PREF_SIZE);
-        secretPrompts.setId("cluster-asked");
-        refreshButton = Buttons.of("cluster-look", Icon.RETRY, texts.get("cluster.look"), model::refreshManually);
-        Buttons.withHelp(refreshButton, texts.get("help.cluster-look"));
+        secretPrompts.setId("cluster-secret-needed");
+        refreshButton = Buttons.of("cluster-refresh", Icon.RETRY, texts.get("cluster.refresh"), model::refreshManually);
+        Buttons.withHelp(refreshButton, texts.get("help.cluster-refresh"));
         refreshButton.setMinWidth(Region.USE_PREF_SIZE);
         drift.setId("cluster-drift");
         drift.setMinWidth(Region.USE_PREF_SIZE);
@@ -84,7 +84,7 @@ final class ClusterHeader extends VBox {
                 Labels.spacer(),
                 age,
                 refreshButton,
-                controls.button(OperationType.GROWTH),
+                controls.button(OperationType.ADD_NODE),
                 controls.moreMenu());
         top.setAlignment(Pos.CENTER_LEFT);
         HBox details = new HBox(8, health, Labels.spacer(), drift, repairButton, upgradeButton);
@@ -110,7 +110,7 @@ final class ClusterHeader extends VBox {
         age.setText(model.healthCheckedAtProperty()
                 .getValue()
                 .map(at -> texts.get(
-                        "cluster.looked", Map.of("age", RelativeTime.formatWithSeconds(at, model.now(), texts))))
+                        "cluster.updated", Map.of("age", RelativeTime.formatWithSeconds(at, model.now(), texts))))
                 .orElse(""));
     }
 
@@ -130,7 +130,7 @@ final class ClusterHeader extends VBox {
         health.setText(String.join(" ", lines));
 
         int changes = model.dryRunProperty().getValue().count();
-        drift.setText(refreshing.getValue() ? texts.get("cluster.looking") : driftText(changes));
+        drift.setText(refreshing.getValue() ? texts.get("cluster.checking-drift") : driftText(changes));
         setShown(repairButton, changes > 0 || !model.problems().getValue().isEmpty());
 
         // Rebuilding unchanged rows would take the focus from their buttons.
@@ -194,7 +194,8 @@ final class ClusterHeader extends VBox {
     /** Puts all prompts in one row, so that they do not push the components out of view. */
     private Node promptRow(List<MissingSecretsPrompt> prompts) {
         Label text = Labels.wrapping(
-                prompts.size() == 1 ? promptText(prompts.getFirst()) : texts.get("cluster.asked.several"), "h-small");
+                prompts.size() == 1 ? promptText(prompts.getFirst()) : texts.get("cluster.secret-needed.several"),
+                "h-small");
         text.setGraphic(Icon.INFO.create("h-running"));
         text.setGraphicTextGap(10);
         FlowPane buttons = new FlowPane(8, 6);
@@ -203,9 +204,11 @@ final class ClusterHeader extends VBox {
             buttons.getChildren()
                     .add(Buttons.withHelp(
                             Buttons.of(
-                                    "cluster-asked-" + page,
+                                    "cluster-secret-needed-" + page,
                                     Icon.KEY,
-                                    texts.get("cluster.asked.go", Map.of("page", texts.get("page." + page + ".title"))),
+                                    texts.get(
+                                            "cluster.secret-needed.go",
+                                            Map.of("page", texts.get("page." + page + ".title"))),
                                     () -> navigate.accept(prompt.page(), prompt.field()),
                                     Styles.SMALL),
                             promptText(prompt)));
@@ -214,7 +217,8 @@ final class ClusterHeader extends VBox {
     }
 
     private String promptText(MissingSecretsPrompt prompt) {
-        return texts.get("cluster.asked." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes())));
+        return texts.get(
+                "cluster.secret-needed." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes())));
     }
 
     private static HBox row(Node icon, Label text, Button button) {

@@ -86,7 +86,7 @@ public final class ClusterPage implements WizardPage {
         maintenance
                 .confirmationProperty()
                 .subscribe(confirmation -> confirmation
-                        .map(request -> request.operation() == OperationType.GROWTH
+                        .map(request -> request.operation() == OperationType.ADD_NODE
                                 ? addNodeDialog.get()
                                 : MaintenanceDialog.of(
                                         request.operation(), maintenance, models.keys(), desktop, request.spec()))

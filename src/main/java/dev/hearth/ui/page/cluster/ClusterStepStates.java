@@ -4,8 +4,8 @@ package dev.hearth.ui.page.cluster;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -211,7 +211,7 @@ final class ClusterStepStates {
                 new Work(0, LocalizableMessage.EMPTY, List.of(), false, ""),
                 new Progress(0, LocalizableMessage.EMPTY),
                 new Poll(0, LocalizableMessage.EMPTY, LocalizableMessage.EMPTY, Duration.ZERO),
-                StepEvidence.of(LocalizableMessage.verbatim(evidence)),
+                StepObservation.of(LocalizableMessage.verbatim(evidence)),
                 problem,
                 null,
                 null,

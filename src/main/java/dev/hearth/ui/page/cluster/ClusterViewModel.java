@@ -496,7 +496,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         return current.findMissingSecret(ordinal)
                 .filter(problem -> state.problem().isEmpty())
                 .map(problem -> ProblemText.of(problem, labels.texts()))
-                .map(text -> base.withLeadingFact(new StepDetail.Fact("asked", text.found() + " " + text.fix(), false)))
+                .map(text -> base.withLeadingFact(
+                        new StepDetail.Fact("not-checked", text.found() + " " + text.fix(), false)))
                 .orElse(base);
     }
 

@@ -18,7 +18,7 @@ final class MaintenanceControls {
             OperationType.REPAIR,
             OperationType.REMOVAL,
             OperationType.SNAPSHOT,
-            OperationType.DRILL,
+            OperationType.FAILOVER_TEST,
             OperationType.KIT_CHECK,
             OperationType.SEALING_KEY,
             OperationType.UNINSTALL);
@@ -68,6 +68,6 @@ final class MaintenanceControls {
     }
 
     private String label(OperationType operation) {
-        return texts.get("aftercare." + operation.id());
+        return texts.get("maintenance." + operation.id());
     }
 }

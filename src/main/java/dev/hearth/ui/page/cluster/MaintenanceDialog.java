@@ -81,23 +81,23 @@ final class MaintenanceDialog {
 
     private ModalDialog dialog(OperationType operation) {
         Button cancel = Buttons.of(
-                "aftercare-cancel",
+                "maintenance-cancel",
                 Icon.CANCELLED,
-                texts.get(operation == OperationType.SNAPSHOT ? "aftercare.close" : "aftercare.cancel"),
+                texts.get(operation == OperationType.SNAPSHOT ? "maintenance.close" : "maintenance.cancel"),
                 model::cancel);
         Button confirm = Buttons.of(
-                "aftercare-go",
+                "maintenance-go",
                 icon(operation),
                 texts.get(textKey(operation) + ".go"),
                 model::confirm,
                 DESTRUCTIVE.contains(operation) ? Styles.DANGER : Styles.ACCENT);
         Buttons.withHelp(
-                confirm, texts.get(DESTRUCTIVE.contains(operation) ? "help.aftercare-danger" : "help.aftercare"));
+                confirm, texts.get(DESTRUCTIVE.contains(operation) ? "help.maintenance-danger" : "help.maintenance"));
         confirm.disableProperty().bind(model.readyProperty().map(ready -> !ready));
         HBox buttons = new HBox(8, Labels.spacer(), cancel, confirm);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         VBox blockers = new VBox(8);
-        blockers.setId("aftercare-objections");
+        blockers.setId("maintenance-blockers");
         model.blockersProperty()
                 .subscribe(problems -> blockers.getChildren()
                         .setAll(problems.stream().map(this::blockerRow).toList()));
@@ -108,14 +108,14 @@ final class MaintenanceDialog {
         Card card =
                 new Card(icon(operation), texts.get(textKey(operation)).replace("_", ""), parts.toArray(Node[]::new));
         card.setSpacing(14);
-        return new ModalDialog("aftercare-dialog", card, cancel, model::cancel);
+        return new ModalDialog("maintenance-dialog", card, cancel, model::cancel);
     }
 
     private ProblemRow blockerRow(Problem problem) {
         ProblemRow row = new ProblemRow(problem, texts);
         return !ChangedHostKeyAction.isHostKeyChanged(problem)
                 ? row
-                : row.withAction(Buttons.of("aftercare-new-key", Icon.KEY, texts.get("host-key.compare"), () -> {
+                : row.withAction(Buttons.of("maintenance-new-key", Icon.KEY, texts.get("host-key.compare"), () -> {
                     // A replaced machine may need a different operation, so close the dialog and check the cluster
                     // again.
                     model.cancel();
@@ -127,10 +127,10 @@ final class MaintenanceDialog {
         return switch (operation) {
             case REPAIR, BUILD -> Icon.WRENCH;
             case UPGRADE -> Icon.UPGRADE;
-            case GROWTH -> Icon.ADD;
+            case ADD_NODE -> Icon.ADD;
             case REMOVAL -> Icon.REMOVE_NODE;
             case UNINSTALL -> Icon.REMOVE;
-            case DRILL -> Icon.SYNC;
+            case FAILOVER_TEST -> Icon.SYNC;
             case RESTORE -> Icon.STALE;
             case SNAPSHOT -> Icon.SNAPSHOT;
             case KIT_CHECK -> Icon.RECOVERY_KIT;
@@ -152,7 +152,7 @@ final class MaintenanceDialog {
                         .getValue()
                         .filter(upgrade -> upgrade.members().isEmpty())
                         .isPresent();
-        return "aftercare." + operation.id() + (clusterReset ? ".now" : componentsOnly ? ".components" : "");
+        return "maintenance." + operation.id() + (clusterReset ? ".now" : componentsOnly ? ".components" : "");
     }
 
     /** Returns the arguments for the operation's texts. */
@@ -190,9 +190,9 @@ final class MaintenanceDialog {
                 List.of(
                         recoveryKitField(),
                         field(
-                                "aftercare-passphrase",
+                                "maintenance-passphrase",
                                 new PasswordField(),
-                                "aftercare.kit-check.passphrase",
+                                "maintenance.kit-check.passphrase",
                                 model.passphraseProperty()));
             case REMOVAL ->
                 List.of(
@@ -204,21 +204,21 @@ final class MaintenanceDialog {
             case UNINSTALL ->
                 List.of(
                         Labels.wrapping(
-                                texts.get("aftercare.uninstall.stays", Map.of("name", spec.name())),
+                                texts.get("maintenance.uninstall.stays", Map.of("name", spec.name())),
                                 "h-muted",
                                 "h-small"),
                         confirmationField(new SimpleStringProperty(spec.name())));
             case SNAPSHOT -> List.of(new SnapshotsPane(model));
             case RESTORE -> List.of(confirmationField(new SimpleStringProperty(spec.name())));
             case UPGRADE -> List.of(upgradeList());
-            case DRILL, SEALING_KEY, BUILD, GROWTH -> List.of();
+            case FAILOVER_TEST, SEALING_KEY, BUILD, ADD_NODE -> List.of();
         };
     }
 
     /** Lists the current k3s version of each outdated node and the components that a subsequent repair upgrades. */
     private Node upgradeList() {
         VBox rows = new VBox(6);
-        rows.setId("aftercare-versions");
+        rows.setId("maintenance-versions");
         model.upgradeProperty().getValue().ifPresent(upgrade -> {
             upgrade.members()
                     .forEach(member -> rows.getChildren()
@@ -226,7 +226,7 @@ final class MaintenanceDialog {
                                     Icon.NODE,
                                     "h-accent",
                                     texts.get(
-                                            "aftercare.upgrade.node",
+                                            "maintenance.upgrade.node",
                                             Map.of(
                                                     "node",
                                                     member.name(),
@@ -241,7 +241,7 @@ final class MaintenanceDialog {
                                 Icon.WRENCH,
                                 "h-accent",
                                 texts.get(
-                                        "aftercare.upgrade.then",
+                                        "maintenance.upgrade.then",
                                         Map.of("versions", HealthText.versions(upgrade.components(), texts))),
                                 "h-small"));
             }
@@ -250,12 +250,13 @@ final class MaintenanceDialog {
     }
 
     private Node recoveryKitField() {
-        HBox row = field("aftercare-kit", new TextField(), "aftercare.kit-check.file", model.recoveryKitPathProperty());
+        HBox row = field(
+                "maintenance-kit", new TextField(), "maintenance.kit-check.file", model.recoveryKitPathProperty());
         Button choose = Buttons.of(
-                "aftercare-kit-choose",
+                "maintenance-kit-choose",
                 Icon.OPEN,
                 texts.get("input.choose"),
-                () -> desktop.chooseFile(texts.get("aftercare.kit-check.file"))
+                () -> desktop.chooseFile(texts.get("maintenance.kit-check.file"))
                         .ifPresent(path -> model.recoveryKitPathProperty().set(path.toString())));
         row.getChildren().add(choose);
         return row;
@@ -263,31 +264,34 @@ final class MaintenanceDialog {
 
     private Node nodeChooser() {
         ComboBox<String> choice = new Dropdown<>(
-                "aftercare-node", texts.get("aftercare.removal.node"), texts.get("help.aftercare-node"), name -> name);
-        choice.setPromptText(texts.get("aftercare.removal.node.none"));
+                "maintenance-node",
+                texts.get("maintenance.removal.node"),
+                texts.get("help.maintenance-node"),
+                name -> name);
+        choice.setPromptText(texts.get("maintenance.removal.node.none"));
         choice.getItems().setAll(spec.nodes().stream().map(NodeSpec::name).toList());
         choice.valueProperty()
                 .addListener((observable, oldValue, newValue) ->
                         model.selectionProperty().set(newValue == null ? "" : newValue));
-        return DialogField.row(texts.get("aftercare.removal.node"), choice);
+        return DialogField.row(texts.get("maintenance.removal.node"), choice);
     }
 
     /** Shows the fault tolerance without the node, and a confirmation checkbox if it decreases. */
     private Node quorumImpact() {
         Label summary = Labels.wrapping("", "h-small");
-        summary.setId("aftercare-quorum");
+        summary.setId("maintenance-quorum");
         summary.setGraphicTextGap(10);
-        CheckBox acceptReducedTolerance = new CheckBox(texts.get("aftercare.removal.fewer"));
-        acceptReducedTolerance.setId("aftercare-fewer");
+        CheckBox acceptReducedTolerance = new CheckBox(texts.get("maintenance.removal.fewer"));
+        acceptReducedTolerance.setId("maintenance-fewer");
         acceptReducedTolerance.setAccessibleText(acceptReducedTolerance.getText());
-        Buttons.withHelp(acceptReducedTolerance, texts.get("help.aftercare-fewer"));
+        Buttons.withHelp(acceptReducedTolerance, texts.get("help.maintenance-fewer"));
         acceptReducedTolerance.setWrapText(true);
         acceptReducedTolerance.selectedProperty().bindBidirectional(model.reducedToleranceAcceptedProperty());
         VBox box = new VBox(8, summary, acceptReducedTolerance);
         model.selectionProperty().subscribe(name -> {
             Optional<MaintenanceViewModel.QuorumChange> quorum = model.quorumChange();
             summary.setText(quorum.map(change -> texts.get(
-                            "aftercare.removal.quorum",
+                            "maintenance.removal.quorum",
                             Map.of(
                                     "node",
                                     name,
@@ -315,7 +319,7 @@ final class MaintenanceDialog {
     /** Warns that an offline node keeps everything that is on its disk, and has it again if it comes back online. */
     private Node offlineNodeWarning() {
         VBox box = new VBox();
-        box.setId("aftercare-returns");
+        box.setId("maintenance-returns");
         box.managedProperty().bind(box.visibleProperty());
         model.selectionProperty().subscribe(name -> {
             box.getChildren()
@@ -335,10 +339,11 @@ final class MaintenanceDialog {
         TextField input = new TextField();
         input.promptTextProperty()
                 .bind(name.map(
-                        text -> text.isEmpty() ? "" : texts.get("aftercare.confirm.type", Map.of("name", text))));
+                        text -> text.isEmpty() ? "" : texts.get("maintenance.confirm.type", Map.of("name", text))));
         input.accessibleHelpProperty()
-                .bind(input.promptTextProperty().map(text -> text.isEmpty() ? texts.get("help.aftercare-node") : text));
-        return field("aftercare-typed", input, "aftercare.confirm", model.confirmationTextProperty());
+                .bind(input.promptTextProperty()
+                        .map(text -> text.isEmpty() ? texts.get("help.maintenance-node") : text));
+        return field("maintenance-typed", input, "maintenance.confirm", model.confirmationTextProperty());
     }
 
     private HBox field(String id, TextField input, String key, StringProperty text) {

@@ -181,14 +181,14 @@ public final class MaintenanceViewModel {
             case REMOVAL ->
                 () -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty());
             case UNINSTALL -> () -> useCases.uninstall().plan(spec);
-            case DRILL -> () -> useCases.testFailover().plan(spec);
+            case FAILOVER_TEST -> () -> useCases.testFailover().plan(spec);
             case KIT_CHECK -> recoveryKitCheckFactory(spec, recoveryKitPath.get(), passphrase.get());
             case REPAIR -> () -> useCases.repair().plan(spec);
             case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
             case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
             case RESTORE -> () -> useCases.snapshots().planRestore(spec, name);
             case UPGRADE -> () -> useCases.upgrade().plan(spec);
-            case BUILD, GROWTH -> () -> useCases.build().plan(spec);
+            case BUILD, ADD_NODE -> () -> useCases.build().plan(spec);
         };
     }
 
@@ -276,7 +276,7 @@ public final class MaintenanceViewModel {
                     }
                 }));
         switch (request.operation()) {
-            case DRILL -> useCases.testFailover().findBlocker(spec).ifPresent(found::add);
+            case FAILOVER_TEST -> useCases.testFailover().findBlocker(spec).ifPresent(found::add);
             // Check for the recovery kit's passphrase now: the new sealing key is written to the kit, and a run would
             // reach that step only at its end.
             case SEALING_KEY ->
@@ -321,7 +321,7 @@ public final class MaintenanceViewModel {
                         && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
                                 .isEmpty();
             case UPGRADE -> upgradeProperty().getValue().isPresent();
-            case DRILL, SEALING_KEY, BUILD, GROWTH, SNAPSHOT -> true;
+            case FAILOVER_TEST, SEALING_KEY, BUILD, ADD_NODE, SNAPSHOT -> true;
         };
     }
 

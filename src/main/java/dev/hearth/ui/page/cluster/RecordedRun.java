@@ -20,7 +20,7 @@ record RecordedRun(OperationType operation, List<JournalEntry> entries) {
     /** The journal does not name a run's operation, so it is recognized by a step. The first match applies. */
     private static final List<Map.Entry<String, OperationType>> IDENTIFYING_STEPS = List.of(
             Map.entry("find-snapshot", OperationType.RESTORE),
-            Map.entry("failover", OperationType.DRILL),
+            Map.entry("failover", OperationType.FAILOVER_TEST),
             Map.entry("plan-file", OperationType.REMOVAL),
             Map.entry("uninstall", OperationType.UNINSTALL),
             Map.entry("versions", OperationType.UPGRADE),
@@ -50,7 +50,7 @@ record RecordedRun(OperationType operation, List<JournalEntry> entries) {
                     .orElse(
                             builtNodes == 0
                                     ? OperationType.BUILD
-                                    : nodes > builtNodes ? OperationType.GROWTH : OperationType.REPAIR);
+                                    : nodes > builtNodes ? OperationType.ADD_NODE : OperationType.REPAIR);
             RecordedRun run = new RecordedRun(operation, entries);
             runs.addFirst(run);
             if (run.end().filter(end -> end.outcome() == RunEvent.Outcome.READY).isPresent()) {

@@ -29,8 +29,8 @@ final class RepairPane extends VBox {
         super(10);
         this.cluster = cluster;
         this.texts = cluster.texts();
-        summary.setId("aftercare-repair-summary");
-        scroll = UncachedScrollPane.focusableList("aftercare-changes", texts.get("review.changes.title"), rows);
+        summary.setId("maintenance-repair-summary");
+        scroll = UncachedScrollPane.focusableList("maintenance-changes", texts.get("review.changes.title"), rows);
         scroll.setMaxHeight(MAX_HEIGHT);
         scroll.prefViewportHeightProperty().bind(rows.heightProperty());
         getChildren().addAll(summary, scroll);
@@ -41,7 +41,7 @@ final class RepairPane extends VBox {
     private void update() {
         DryRunResult dryRun = cluster.dryRunProperty().getValue();
         List<Problem> problems = cluster.problems().getValue();
-        summary.setText(texts.get("aftercare.repair." + summaryKey(dryRun, problems)));
+        summary.setText(texts.get("maintenance.repair." + summaryKey(dryRun, problems)));
         rows.getChildren().clear();
         for (Problem problem : problems) {
             ProblemText text = ProblemText.of(problem, texts);
@@ -78,7 +78,7 @@ final class RepairPane extends VBox {
 
     /** Lists what each step with a change found. */
     private Node reasons(ClusterStepStates status, DryRunResult dryRun) {
-        VBox reasons = new VBox(2, Labels.wrapping(texts.get("aftercare.repair.reasons"), "h-strong"));
+        VBox reasons = new VBox(2, Labels.wrapping(texts.get("maintenance.repair.reasons"), "h-strong"));
         for (int ordinal : dryRun.changesByStep().keySet()) {
             String reason = texts.get(status.step(ordinal).work().reason());
             if (!reason.isBlank()) {

@@ -32,7 +32,7 @@ final class ReplicaSuggestionsCard extends VBox {
         super(8);
         this.model = model;
         this.texts = model.texts();
-        setId("cluster-copies");
+        setId("cluster-replicas");
         getStyleClass().addAll("h-card", "run-header");
         managedProperty().bind(visibleProperty());
         model.stateProperty().subscribe(this::show);
@@ -46,19 +46,19 @@ final class ReplicaSuggestionsCard extends VBox {
         state.pushed()
                 .ifPresent(commit -> getChildren()
                         .add(Labels.wrapping(
-                                texts.get("cli.copies.pushed", Map.of("commit", commit)), "h-small", "h-done")));
+                                texts.get("cli.replicas.pushed", Map.of("commit", commit)), "h-small", "h-done")));
         state.problem().ifPresent(problem -> getChildren().add(new ProblemRow(problem, texts)));
         setVisible(!getChildren().isEmpty());
     }
 
     private Node row(ReplicaIncrease suggestion, boolean busy) {
-        String id = "copies-" + suggestion.target().id();
+        String id = "replicas-" + suggestion.target().id();
         VBox text = new VBox(
-                2, Labels.wrapping(texts.get("copies." + suggestion.target().id())));
+                2, Labels.wrapping(texts.get("replicas." + suggestion.target().id())));
         suggestion.lines().stream().limit(MAX_LINES).forEach(line -> {
             Label change = Labels.singleLine(
                     texts.get(
-                            "copies.line",
+                            "replicas.line",
                             Map.of(
                                     "path",
                                     line.path(),
@@ -78,7 +78,7 @@ final class ReplicaSuggestionsCard extends VBox {
             text.getChildren()
                     .add(Labels.singleLine(
                             texts.get(
-                                    "copies.more",
+                                    "replicas.more",
                                     Map.of(
                                             "count",
                                             String.valueOf(suggestion.lines().size() - MAX_LINES))),
@@ -91,23 +91,23 @@ final class ReplicaSuggestionsCard extends VBox {
         Button push = Buttons.of(
                 id + "-push",
                 changesPlan ? Icon.LIST : Icon.GIT,
-                texts.get(changesPlan ? "copies.plan" : "copies.push"),
+                texts.get(changesPlan ? "replicas.plan" : "replicas.push"),
                 () -> model.push(suggestion),
                 "small");
         Button decline = Buttons.of(
                 id + "-decline",
                 Icon.CANCELLED,
-                texts.get("copies.decline"),
+                texts.get("replicas.decline"),
                 () -> model.decline(suggestion),
                 "small",
                 Styles.FLAT);
-        Buttons.withHelp(push, texts.get(changesPlan ? "help.copies-plan" : "help.copies-push"));
-        Buttons.withHelp(decline, texts.get("help.copies-decline"));
+        Buttons.withHelp(push, texts.get(changesPlan ? "help.replicas-plan" : "help.replicas-push"));
+        Buttons.withHelp(decline, texts.get("help.replicas-decline"));
         for (Button button : new Button[] {push, decline}) {
             button.setMinWidth(Region.USE_PREF_SIZE);
             button.setDisable(busy);
             button.setAccessibleText(button.getText() + ": "
-                    + texts.get("copies." + suggestion.target().id()));
+                    + texts.get("replicas." + suggestion.target().id()));
         }
         HBox row = new HBox(10, Icon.INFO.create("h-running"), text, push, decline);
         row.setAlignment(Pos.CENTER_LEFT);

@@ -128,7 +128,7 @@ public final class ReplicaSuggestionsViewModel {
 
     private List<ReplicaIncrease> loadSuggestions(ClusterSpec spec) throws ProblemException, InterruptedException {
         List<ReplicaIncrease> all = increaseReplicas.suggest(spec);
-        boolean grown = ClusterGrowthHistory.startedSmaller(runPlan.history(spec.name()));
+        boolean grown = PastClusterSize.startedSmaller(runPlan.history(spec.name()));
         return all.stream()
                 .filter(suggestion -> grown || suggestion.target() != ReplicaIncrease.Target.ARGOCD)
                 .toList();

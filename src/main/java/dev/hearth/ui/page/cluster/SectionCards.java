@@ -66,7 +66,7 @@ final class SectionCards {
                         "dashboard.nodes",
                         List.of(note(texts.get("dashboard.nodes.text"))),
                         controls.button(OperationType.REMOVAL),
-                        controls.button(OperationType.DRILL)));
+                        controls.button(OperationType.FAILOVER_TEST)));
     }
 
     List<Node> network(ClusterSpec spec) {

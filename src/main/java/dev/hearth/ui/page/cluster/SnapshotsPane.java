@@ -57,7 +57,7 @@ final class SnapshotsPane extends VBox {
                                 "snapshot.megabytes", Map.of("size", "%.1f".formatted(snapshot.bytes() / 1e6)))));
         table.getColumns()
                 .add(column(
-                        "made",
+                        "created",
                         90,
                         snapshot -> RelativeTime.format(
                                 snapshot.createdAt(), model.cluster().now(), texts)));
@@ -81,7 +81,7 @@ final class SnapshotsPane extends VBox {
         HBox footer = new HBox(
                 8, Labels.singleLine(texts.get("snapshot.choose"), "h-muted", "h-small"), Labels.spacer(), restore);
         footer.setAlignment(Pos.CENTER_LEFT);
-        errors.setId("snapshots-unseen");
+        errors.setId("snapshots-unavailable");
         getChildren().addAll(table, footer, errors);
         DelayedBusyIndicator.ofOptional(model.snapshotsProperty(), AsyncValue.State::loading)
                 .subscribe(query -> query.ifPresentOrElse(this::show, () -> placeholder.setText("")));
@@ -90,7 +90,7 @@ final class SnapshotsPane extends VBox {
     private void show(AsyncValue.State<EtcdSnapshotListing> query) {
         placeholder.setText(texts.get(
                 query.loading()
-                        ? "snapshot.looking"
+                        ? "snapshot.loading"
                         : query.value().isPresent() ? "snapshot.none" : "snapshot.unknown"));
         table.getItems().setAll(query.value().map(EtcdSnapshotListing::all).orElse(List.of()));
         errors.getChildren()

@@ -35,7 +35,7 @@ final class VolumesPane extends VBox {
         super(8);
         this.model = model;
         this.texts = model.texts();
-        setId("aftercare-volumes");
+        setId("maintenance-volumes");
         DelayedBusyIndicator.ofOptional(model.volumesProperty(), AsyncValue.State::loading)
                 .subscribe(query -> {
                     getChildren().setAll(query.map(this::contentFor).orElse(List.of()));
@@ -48,14 +48,14 @@ final class VolumesPane extends VBox {
         String node = model.selectionProperty().get();
         if (query.loading()) {
             return List.of(new IconText(
-                    Icon.INFO, "h-running", texts.get("aftercare.volumes.looking", Map.of("node", node)), "h-small"));
+                    Icon.INFO, "h-running", texts.get("maintenance.volumes.loading", Map.of("node", node)), "h-small"));
         }
         if (query.problem().isPresent()) {
             return List.of(
                     new IconText(
                             Icon.WARNING,
                             "h-warn",
-                            texts.get("aftercare.volumes.unknown", Map.of("node", node)),
+                            texts.get("maintenance.volumes.unknown", Map.of("node", node)),
                             "h-small"),
                     new ProblemRow(query.problem().get(), texts));
         }
@@ -65,7 +65,7 @@ final class VolumesPane extends VBox {
                         new IconText(
                                 Icon.WARNING,
                                 "h-warn",
-                                texts.get("aftercare.volumes.lost", Map.of("node", node)),
+                                texts.get("maintenance.volumes.lost", Map.of("node", node)),
                                 "h-small"),
                         volumeList(volumes),
                         acceptanceCheckBox()))
@@ -80,20 +80,20 @@ final class VolumesPane extends VBox {
                         volume.pods().isEmpty()
                                 ? volume.title()
                                 : texts.get(
-                                        "aftercare.volumes.used",
+                                        "maintenance.volumes.used",
                                         Map.of("volume", volume.title(), "pods", String.join(", ", volume.pods()))),
                         "h-small")));
         UncachedScrollPane scroll =
-                UncachedScrollPane.focusableList("aftercare-volumes-list", texts.get("aftercare.volumes"), rows);
+                UncachedScrollPane.focusableList("maintenance-volumes-list", texts.get("maintenance.volumes"), rows);
         scroll.setMaxHeight(LIST_MAX_HEIGHT);
         return scroll;
     }
 
     private Node acceptanceCheckBox() {
-        CheckBox acceptLoss = new CheckBox(texts.get("aftercare.volumes.accept"));
-        acceptLoss.setId("aftercare-losing");
+        CheckBox acceptLoss = new CheckBox(texts.get("maintenance.volumes.accept"));
+        acceptLoss.setId("maintenance-losing");
         acceptLoss.setAccessibleText(acceptLoss.getText());
-        Buttons.withHelp(acceptLoss, texts.get("help.aftercare-losing"));
+        Buttons.withHelp(acceptLoss, texts.get("help.maintenance-losing"));
         acceptLoss.setWrapText(true);
         acceptLoss.selectedProperty().bindBidirectional(model.volumeLossAcceptedProperty());
         return acceptLoss;

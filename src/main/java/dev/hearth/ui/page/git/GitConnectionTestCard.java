@@ -68,7 +68,7 @@ final class GitConnectionTestCard extends VBox {
                 .getValue()
                 .contents()
                 .map(contents -> texts.get(
-                        "rehearsal.age",
+                        "dns-test.age",
                         Map.of("age", RelativeTime.format(contents.checkedAt(), clock.instant(), texts))))
                 .orElse(""));
     }
@@ -112,7 +112,7 @@ final class GitConnectionTestCard extends VBox {
     }
 
     private void addContents(RepositoryContents contents) {
-        String key = "git.standing."
+        String key = "git.contents."
                 + contents.ownership(page.clusterName())
                         .name()
                         .toLowerCase(Locale.ROOT)

@@ -284,7 +284,7 @@ public final class GitConnectionTestViewModel {
                 contents.files().isEmpty() ? contents.heads().keySet() : contents.files());
         Problem problem = Problem.blocking(
                 ProblemCode.GIT_FOREIGN, Map.of("branch", contents.branch(), "found", names, "own", dedicatedBranch()));
-        return (contents.ownership(clusterName()) == RepositoryContents.Ownership.ANOTHER
+        return (contents.ownership(clusterName()) == RepositoryContents.Ownership.OTHER_CLUSTER
                         ? problem.withArg("code", "another")
                                 .withArg("owner", contents.writtenFor().orElseThrow())
                         : problem)

@@ -34,13 +34,13 @@ public record RepositoryContents(
         /** The repository has no branches. */
         EMPTY,
         /** The branch has only the files that Git hosts add to a new repository. */
-        FRESH,
+        INITIAL_FILES,
         /** Hearth has written to the branch before. */
-        OURS,
+        THIS_CLUSTER,
         /** Hearth wrote the branch for another cluster. */
-        ANOTHER,
+        OTHER_CLUSTER,
         /** A branch dedicated to Hearth, such as {@code hearth/home}, beside other branches. */
-        OWN,
+        DEDICATED_BRANCH,
         /** The repository has branches, but not the requested one. */
         BRANCH_MISSING,
         /** The branch has files that were not created by Hearth. */
@@ -56,20 +56,20 @@ public record RepositoryContents(
         if (heads.isEmpty()) {
             return Ownership.EMPTY;
         } else if (writtenFor.filter(name -> !name.equals(cluster)).isPresent()) {
-            return Ownership.ANOTHER;
+            return Ownership.OTHER_CLUSTER;
         } else if (files.contains(GitOwnershipMarker.FILE)) {
-            return Ownership.OURS;
+            return Ownership.THIS_CLUSTER;
         } else if (branch.startsWith(DEDICATED_BRANCH_PREFIX)) {
-            return Ownership.OWN;
+            return Ownership.DEDICATED_BRANCH;
         } else if (!heads.containsKey(branch)) {
             return Ownership.BRANCH_MISSING;
         }
-        return files.stream().allMatch(RepositoryContents::isStarterFile) ? Ownership.FRESH : Ownership.FOREIGN;
+        return files.stream().allMatch(RepositoryContents::isStarterFile) ? Ownership.INITIAL_FILES : Ownership.FOREIGN;
     }
 
     /** Returns whether the user must decide first. Hearth never writes beside existing content without consent. */
     boolean needsUserDecision(String cluster) {
-        return Set.of(Ownership.FOREIGN, Ownership.ANOTHER, Ownership.BRANCH_MISSING)
+        return Set.of(Ownership.FOREIGN, Ownership.OTHER_CLUSTER, Ownership.BRANCH_MISSING)
                 .contains(ownership(cluster));
     }
 

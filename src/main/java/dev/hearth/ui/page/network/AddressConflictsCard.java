@@ -85,7 +85,7 @@ final class AddressConflictsCard extends VBox {
             rows.getChildren().add(problemRow("network", Icon.WARNING, "h-warn", texts.get(key)));
         }
         if (model.noFreeAddressesProperty().getValue()) {
-            rows.getChildren().add(problemRow("no-room", Icon.WARNING, "h-warn", texts.get("network.no-room")));
+            rows.getChildren().add(problemRow("no-free-ips", Icon.WARNING, "h-warn", texts.get("network.no-free-ips")));
         }
         for (AddressConflict conflict : conflicts) {
             boolean blocks = conflict.code() != AddressConflictCode.POOL_TOO_SMALL;
@@ -116,7 +116,7 @@ final class AddressConflictsCard extends VBox {
      * they are going to remove it.
      */
     private Node inUseRow(NetworkScanViewModel.AddressesInUse usage) {
-        String message = texts.get("network.busy", Map.of("owner", labels.ownerLabel(usage.owner())));
+        String message = texts.get("network.in-use", Map.of("owner", labels.ownerLabel(usage.owner())));
         VBox box = new VBox(
                 4,
                 ProblemViews.withCopyButton(
@@ -134,7 +134,7 @@ final class AddressConflictsCard extends VBox {
 
     private CheckBox ownDeviceCheckBox(
             NetworkScanViewModel.AddressesInUse usage, DiscoveredDevice sighting, String message) {
-        String id = "busy-" + sighting.address().toString().replace('.', '-');
+        String id = "in-use-" + sighting.address().toString().replace('.', '-');
         CheckBox checkBox = new CheckBox();
         checkBox.setId(id);
         checkBox.setWrapText(true);
@@ -142,7 +142,8 @@ final class AddressConflictsCard extends VBox {
         checkBox.setSelected(usage.ownAddresses().contains(sighting.address()));
         checkBox.accessibleTextProperty().bind(checkBox.textProperty().map(text -> message + " " + text));
         checkBox.setOnAction(event -> model.scan().setOwnDevice(sighting, checkBox.isSelected()));
-        Buttons.withHelp(checkBox, texts.get(usage.owner().equals(AddressOwner.VIP) ? "help.busy.vip" : "help.busy"));
+        Buttons.withHelp(
+                checkBox, texts.get(usage.owner().equals(AddressOwner.VIP) ? "help.in-use.vip" : "help.in-use"));
         deviceCheckBoxes.put(checkBox, sighting);
         return checkBox;
     }

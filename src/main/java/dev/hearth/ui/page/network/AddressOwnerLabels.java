@@ -83,7 +83,7 @@ final class AddressOwnerLabels implements SubnetMapLabels {
 
     private String vendor(DiscoveredDevice sighting) {
         return sighting.hasLocallyAdministeredMac()
-                ? texts.get("map.made-up")
+                ? texts.get("map.randomized-mac")
                 : scan.vendorsProperty().get().getOrDefault(sighting.mac(), "");
     }
 

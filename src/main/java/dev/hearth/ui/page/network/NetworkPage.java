@@ -76,8 +76,8 @@ public final class NetworkPage implements WizardPage {
         cluster.setSpacing(7);
         Card form = new Card(Icon.NETWORK, texts.get("network.form.title"))
                 .withHeaderControls(Buttons.withHelp(
-                        Buttons.of("propose", Icon.SUGGEST, texts.get("network.propose"), model::suggestAddresses),
-                        texts.get("help.propose")));
+                        Buttons.of("suggest", Icon.SUGGEST, texts.get("network.suggest"), model::suggestAddresses),
+                        texts.get("help.suggest")));
         form.setSpacing(7);
         MAIN_KEYS.forEach(key -> form.getChildren().add(createRow(key, texts)));
         AdvancedSection advanced = new AdvancedSection("network", texts);

@@ -31,9 +31,9 @@ final class NetworkScanBar extends HBox {
         this.model = model;
         this.texts = texts;
         this.clock = clock;
-        scanButton = Buttons.of("look", Icon.SEARCH, texts.get("look.begin"), model::toggleScan);
-        Buttons.withHelp(scanButton, texts.get("help.look")).setMinWidth(USE_PREF_SIZE);
-        status.setId("look-said");
+        scanButton = Buttons.of("scan", Icon.SEARCH, texts.get("scan.start"), model::toggleScan);
+        Buttons.withHelp(scanButton, texts.get("help.scan")).setMinWidth(USE_PREF_SIZE);
+        status.setId("scan-status");
         HBox.setHgrow(status, Priority.ALWAYS);
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(scanButton, status);
@@ -50,14 +50,14 @@ final class NetworkScanBar extends HBox {
      */
     private void updateButton(NetworkScanViewModel.State state) {
         scanButton.setText(
-                texts.get(state.isScanning() ? "look.stop" : state.lastScan().isEmpty() ? "look.begin" : "look.again"));
+                texts.get(state.isScanning() ? "scan.stop" : state.lastScan().isEmpty() ? "scan.start" : "scan.again"));
         scanButton.setGraphic((state.isScanning() ? Icon.CANCELLED : Icon.SEARCH).create());
     }
 
     private String lastScanText(Instant at, String count) {
         String text = texts.get(
-                "look.looked", Map.of("age", RelativeTime.format(at, clock.instant(), texts), "count", count));
-        return model.isPartialScan() ? text + " " + texts.get("look.part") : text;
+                "scan.finished", Map.of("age", RelativeTime.format(at, clock.instant(), texts), "count", count));
+        return model.isPartialScan() ? text + " " + texts.get("scan.partial") : text;
     }
 
     /** Updates the status text, including the age. */
@@ -67,13 +67,13 @@ final class NetworkScanBar extends HBox {
         status.setText(
                 state.isScanning()
                         ? texts.get(
-                                state.done() < state.total() ? "look.looking" : "look.asking",
+                                state.done() < state.total() ? "scan.running" : "scan.identifying",
                                 Map.of("done", String.valueOf(state.done()), "of", String.valueOf(state.total())))
                         : state.lastScan()
                                 .map(at -> lastScanText(at, count))
                                 .orElse(
                                         count.equals("0")
-                                                ? texts.get("look.never")
-                                                : texts.get("look.nodes", Map.of("count", count))));
+                                                ? texts.get("scan.never")
+                                                : texts.get("scan.nodes", Map.of("count", count))));
     }
 }

@@ -259,7 +259,7 @@ public final class NetworkScanViewModel {
                         owner -> findAddressesInUse(allClaims, owner).ifPresent(found::add)));
         addressesInUse.set(List.copyOf(found));
         model.reportProblems(
-                "look",
+                "scan",
                 found.stream()
                         .filter(usage -> !usage.areAllOwned())
                         .map(NetworkScanViewModel::problem)

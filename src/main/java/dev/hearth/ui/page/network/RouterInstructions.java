@@ -78,7 +78,7 @@ final class RouterInstructions {
                 "hearth_" + name.replace('-', '_'));
         String key = router != RouterType.OPENWRT
                 ? "router.host"
-                : mac.isPresent() ? "router.openwrt.host" : "router.openwrt.unseen";
+                : mac.isPresent() ? "router.openwrt.host" : "router.openwrt.unknown-mac";
         return texts.get(key, values);
     }
 }

@@ -55,7 +55,7 @@ final class RouterSettingsCard extends VBox {
         this.model = model;
         this.texts = texts;
         this.instructions = new RouterInstructions(texts);
-        area = new CopyableTextArea("router-recipe", texts.get("router.recipe"), texts);
+        area = new CopyableTextArea("router-instructions", texts.get("router.instructions"), texts);
         area.enableWrapping();
         area.managedProperty().bind(area.visibleProperty());
         router = new Dropdown<>(
@@ -79,7 +79,7 @@ final class RouterSettingsCard extends VBox {
                         .runningProperty()
                         .map(running -> texts.get(running ? "router.check.stop" : "router.check")));
         check.setMinWidth(USE_PREF_SIZE);
-        checkStatus.setId("router-asked");
+        checkStatus.setId("router-checked");
         HBox.setHgrow(checkStatus, Priority.ALWAYS);
         HBox line = new HBox(10, check, checkStatus);
         line.setAlignment(Pos.CENTER_LEFT);
@@ -125,11 +125,11 @@ final class RouterSettingsCard extends VBox {
                         .add(hostName(hosts)));
         List<String> sentences = new ArrayList<>();
         byAge.forEach((age, hosts) ->
-                sentences.add(texts.get("router.asked", Map.of("age", age, "who", String.join(", ", hosts)))));
+                sentences.add(texts.get("router.checked", Map.of("age", age, "who", String.join(", ", hosts)))));
         List<String> unreported =
                 model.router().unreportedHosts().stream().map(this::hostName).toList();
         if (!sentences.isEmpty() && !unreported.isEmpty()) {
-            sentences.add(texts.get("router.silent", Map.of("who", String.join(", ", unreported))));
+            sentences.add(texts.get("router.no-data", Map.of("who", String.join(", ", unreported))));
         }
         sentences.add(texts.get("router.limits"));
         checkStatus.setText(String.join(" ", sentences));

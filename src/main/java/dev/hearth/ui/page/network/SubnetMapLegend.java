@@ -53,7 +53,7 @@ final class SubnetMapLegend extends FlowPane {
                 getChildren().add(row("conflict", texts.get("legend.conflict"), ""));
             }
             if (anyResponded) {
-                getChildren().add(row("answers", texts.get("legend.answers"), ""));
+                getChildren().add(row("in-use", texts.get("legend.in-use"), ""));
             }
             getChildren().add(row("free", texts.get("map.free"), ""));
         });

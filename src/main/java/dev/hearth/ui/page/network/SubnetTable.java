@@ -44,7 +44,7 @@ final class SubnetTable extends TableView<AddressMap.Segment> {
         addColumn("addresses", 158, "h-mono", this::addressText);
         addColumn("owner", 126, "h-medium", this::ownersText);
         addColumn(
-                "answers",
+                "in-use",
                 244,
                 "",
                 run -> findSighting(run).map(labels::describeSightingBriefly).orElse(""));

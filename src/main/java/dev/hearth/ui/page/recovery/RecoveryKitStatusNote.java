@@ -27,7 +27,7 @@ final class RecoveryKitStatusNote extends VBox {
         super(6);
         this.model = model;
         this.texts = texts;
-        setId("recovery-there");
+        setId("recovery-existing");
         managedProperty().bind(visibleProperty());
         displayedState = DelayedBusyIndicator.of(
                 model.existingKitProperty(), state -> state.phase() == Phase.CHECKING, State.none());
@@ -40,26 +40,26 @@ final class RecoveryKitStatusNote extends VBox {
     private void show(State state) {
         getChildren().clear();
         switch (state.phase()) {
-            case CHECKING -> addStatus(Icon.RUNNING, "h-running", "recovery.there.looking", state);
+            case CHECKING -> addStatus(Icon.RUNNING, "h-running", "recovery.existing.checking", state);
             case LOCKED, FAILED -> {
                 if (state.problem()
                         .map(Problem::code)
                         .filter(code -> code != ProblemCode.KIT_PASSPHRASE_WRONG)
                         .isEmpty()) {
-                    addStatus(Icon.INFO, "h-accent", "recovery.there.locked", state);
+                    addStatus(Icon.INFO, "h-accent", "recovery.existing.locked", state);
                 }
             }
             case OPEN -> {
                 if (model.restoresFromExistingKit()) {
-                    addStatus(Icon.OK, "h-done", "recovery.there.taken", state);
+                    addStatus(Icon.OK, "h-done", "recovery.existing.taken", state);
                 } else {
-                    addStatus(Icon.INFO, "h-accent", "recovery.there.open", state);
+                    addStatus(Icon.INFO, "h-accent", "recovery.existing.open", state);
                     getChildren()
                             .add(Buttons.withHelp(
                                     Buttons.of(
                                             "recovery-start-from",
                                             Icon.RETRY,
-                                            texts.get("recovery.there.start"),
+                                            texts.get("recovery.existing.start"),
                                             model::restoreFromExistingKit),
                                     texts.get("help.recovery-start-from")));
                 }

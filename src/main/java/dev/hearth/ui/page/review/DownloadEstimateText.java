@@ -33,7 +33,7 @@ record DownloadEstimateText(Texts texts) {
         String size = formatSize(downloads.pendingBytes());
         String key = downloads.pendingBytes() == 0
                 ? "review.downloads.unmeasured"
-                : downloads.areAllFileSizesKnown() ? "review.downloads.sum" : "review.downloads.at-least";
+                : downloads.areAllFileSizesKnown() ? "review.downloads.total" : "review.downloads.at-least";
         return texts.get(count == 1 ? key + ".one" : key, Map.of("count", String.valueOf(count), "size", size));
     }
 
@@ -43,7 +43,7 @@ record DownloadEstimateText(Texts texts) {
         return cached == 0 || downloads.pendingFiles().isEmpty()
                 ? Optional.empty()
                 : Optional.of(texts.get(
-                        cached == 1 ? "review.downloads.here.one" : "review.downloads.here",
+                        cached == 1 ? "review.downloads.cached.one" : "review.downloads.cached",
                         Map.of("count", String.valueOf(cached))));
     }
 
@@ -63,7 +63,7 @@ record DownloadEstimateText(Texts texts) {
                 ? "review.images.unmeasured"
                 : downloads.unknownSizeImageCount() > 0 || downloads.incomplete()
                         ? "review.images.at-least"
-                        : "review.images.sum";
+                        : "review.images.total";
         return texts.get(key, Map.of("size", formatSize(downloads.totalPullBytes())));
     }
 

@@ -70,7 +70,7 @@ final class DownloadsCard extends VBox {
                                         ? new IconText(
                                                 Icon.SEARCH,
                                                 "h-running",
-                                                texts.get("review.downloads.asking"),
+                                                texts.get("review.downloads.measuring"),
                                                 "h-small")
                                         : new IconText(
                                                 Icon.PENDING,
@@ -145,7 +145,7 @@ final class DownloadsCard extends VBox {
                 .orElseGet(() -> texts.get("review.downloads.size.unknown"));
         Label name = Labels.wrapping(file.download().name(), "h-medium", "h-small");
         Label length = Labels.singleLine(
-                file.info().cached() ? texts.get("review.downloads.size.here", Map.of("size", size)) : size,
+                file.info().cached() ? texts.get("review.downloads.size.cached", Map.of("size", size)) : size,
                 "h-small",
                 "h-muted");
         length.setMinWidth(USE_PREF_SIZE);
@@ -166,15 +166,15 @@ final class DownloadsCard extends VBox {
         int half = checksum.length() / 2;
         Label text = Labels.singleLine(
                 checksum.substring(0, half) + "\n" + checksum.substring(half), "h-mono", "h-small", "h-muted");
-        text.setId("review-sum-" + number);
+        text.setId("review-checksum-" + number);
         text.setAccessibleText("SHA-256 " + checksum);
         HBox row = new HBox(
                 8,
                 text,
                 Labels.spacer(),
                 CopyableTextField.copyButton(
-                        "review-sum-" + number + "-copy",
-                        texts.get("review.downloads.sum-of", Map.of("file", file)),
+                        "review-checksum-" + number + "-copy",
+                        texts.get("review.downloads.checksum-of", Map.of("file", file)),
                         () -> checksum,
                         texts));
         row.setAlignment(Pos.CENTER_LEFT);

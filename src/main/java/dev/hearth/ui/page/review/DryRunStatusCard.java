@@ -54,8 +54,8 @@ final class DryRunStatusCard extends VBox {
         headline.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(headline, Priority.ALWAYS);
         Region refresh = Buttons.withHelp(
-                Buttons.of("review-again", Icon.RETRY, texts.get("review.again"), model::startDryRun, "small"),
-                texts.get("help.review-again"));
+                Buttons.of("review-refresh", Icon.RETRY, texts.get("review.refresh"), model::startDryRun, "small"),
+                texts.get("help.review-refresh"));
         refresh.setMinWidth(USE_PREF_SIZE);
         HBox header = new HBox(12, headline, refresh);
         header.setAlignment(Pos.CENTER_LEFT);
@@ -97,7 +97,8 @@ final class DryRunStatusCard extends VBox {
                 .ifPresent(page -> row.withAction(Buttons.of(
                         "review-go-" + page.id(),
                         Icon.NEXT,
-                        texts.get("cluster.asked.go", Map.of("page", texts.get("page." + page.id() + ".title"))),
+                        texts.get(
+                                "cluster.secret-needed.go", Map.of("page", texts.get("page." + page.id() + ".title"))),
                         () -> model.navigateTo(problem),
                         "small")));
         return row;
@@ -119,9 +120,9 @@ final class DryRunStatusCard extends VBox {
                         Icon.SEARCH,
                         "h-running",
                         texts.get(
-                                "review.looking",
+                                "review.dry-run",
                                 Map.of(
-                                        "looked", String.valueOf(state.dryRun().probedCount()),
+                                        "checked", String.valueOf(state.dryRun().probedCount()),
                                         "steps",
                                                 state.prepared()
                                                         .map(value -> String.valueOf(
@@ -134,7 +135,7 @@ final class DryRunStatusCard extends VBox {
                         !state.dryRun().problems().isEmpty() ? "h-failed" : isBlocked() ? "h-muted" : "h-done",
                         texts.get(
                                 state.isInconclusive()
-                                        ? "review.blind"
+                                        ? "review.changes-unknown"
                                         : state.dryRun().count() == 0 ? "review.nothing" : "review.counted",
                                 Map.of(
                                         "count",

@@ -62,13 +62,13 @@ record DurationEstimateText(Texts texts) {
                 .filter(known -> known.pendingBytes() > 0)
                 .ifPresent(known -> lines.add(known.bytesPerSecond()
                         .map(speed -> texts.get(
-                                "review.time.line",
+                                "review.time.bandwidth",
                                 Map.of("speed", String.valueOf(Math.max(1, Math.round(speed * 8 / 1e6))))))
-                        .orElseGet(() -> texts.get("review.time.line.unknown"))));
+                        .orElseGet(() -> texts.get("review.time.bandwidth.unknown"))));
         downloads
                 .flatMap(DownloadEstimate::latency)
-                .ifPresent(
-                        latency -> lines.add(texts.get("review.time.answer", Map.of("millis", formatMillis(latency)))));
+                .ifPresent(latency ->
+                        lines.add(texts.get("review.time.latency", Map.of("millis", formatMillis(latency)))));
         return List.copyOf(lines);
     }
 

@@ -21,8 +21,8 @@ final class PermissionsCard extends VBox {
     PermissionsCard(ReviewViewModel model, Texts texts) {
         this.model = model;
         this.texts = texts;
-        lines.setId("review-rights");
-        getChildren().add(new Card(Icon.KEY, texts.get("review.rights.title"), lines));
+        lines.setId("review-permissions");
+        getChildren().add(new Card(Icon.KEY, texts.get("review.permissions.title"), lines));
         managedProperty().bind(visibleProperty());
         setVisible(false);
         model.stateProperty().subscribe(this::show);
@@ -42,11 +42,14 @@ final class PermissionsCard extends VBox {
                                                 .map(line -> new IconText(Icon.NODE, "h-muted", line, "h-small")),
                                 Stream.of(
                                         new IconText(
-                                                Icon.CLUSTER, "h-muted", texts.get("review.rights.cluster"), "h-small"),
+                                                Icon.CLUSTER,
+                                                "h-muted",
+                                                texts.get("review.permissions.cluster"),
+                                                "h-small"),
                                         new IconText(
                                                 Icon.COMPUTER,
                                                 "h-muted",
-                                                texts.get("review.rights.desktop"),
+                                                texts.get("review.permissions.desktop"),
                                                 "h-small"))))
                         .toList());
     }

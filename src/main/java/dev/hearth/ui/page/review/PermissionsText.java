@@ -18,10 +18,10 @@ record PermissionsText(Texts texts) {
         ROOT,
         PASSWORD,
         /** Uses passwordless sudo. */
-        FREE;
+        PASSWORDLESS;
 
         static Elevation forAccess(SshAccess access) {
-            return access.user().equals("root") ? ROOT : access.sudoPassword() == null ? FREE : PASSWORD;
+            return access.user().equals("root") ? ROOT : access.sudoPassword() == null ? PASSWORDLESS : PASSWORD;
         }
     }
 
@@ -39,13 +39,13 @@ record PermissionsText(Texts texts) {
         }
         List<String> lines = new ArrayList<>();
         nodesByLogin.forEach((login, nodes) -> lines.add(texts.get(
-                "review.rights." + login.elevation().name().toLowerCase(Locale.ROOT),
+                "review.permissions." + login.elevation().name().toLowerCase(Locale.ROOT),
                 Map.of(
                         "user",
                         login.user(),
                         "nodes",
                         nodes.size() > 1 && nodes.size() == spec.nodes().size()
-                                ? texts.get("review.rights.all", Map.of("count", String.valueOf(nodes.size())))
+                                ? texts.get("review.permissions.all", Map.of("count", String.valueOf(nodes.size())))
                                 : String.join(", ", nodes)))));
         return List.copyOf(lines);
     }
@@ -54,7 +54,7 @@ record PermissionsText(Texts texts) {
     String describe(NodeSpec node) {
         Elevation elevation = Elevation.forAccess(node.access());
         return texts.get(
-                elevation == Elevation.ROOT ? "review.rights.as-root" : "review.rights.as-user",
+                elevation == Elevation.ROOT ? "review.permissions.as-root" : "review.permissions.as-user",
                 Map.of("user", node.access().user()));
     }
 }

@@ -22,7 +22,7 @@ final class RebootConsentBox extends VBox {
         this.model = model;
         this.texts = texts;
         setId("restarts");
-        getStyleClass().addAll("h-problem", "h-warn-ground");
+        getStyleClass().addAll("h-problem", "h-warn-background");
         setPadding(new Insets(10, 12, 10, 12));
         model.rebootConsentsProperty().subscribe(this::show);
         model.stateProperty().subscribe(this::show);

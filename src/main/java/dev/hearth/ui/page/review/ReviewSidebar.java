@@ -3,7 +3,7 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.WellKnownStepIds;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Card;
@@ -61,7 +61,7 @@ final class ReviewSidebar extends VBox {
                 .spec()
                 .map(spec -> facts.rows(
                         spec,
-                        state.dryRun().evidence(WellKnownStepIds.CERTIFICATE).map(StepEvidence::message)))
+                        state.dryRun().evidence(WellKnownStepIds.CERTIFICATE).map(StepObservation::message)))
                 .orElse(List.of())
                 .stream()
                 .filter(PlatformSummary.Row::isDetail)

@@ -30,7 +30,7 @@ import dev.hearth.ui.dryrun.ChangeLabels;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.dryrun.DurationEstimate;
-import dev.hearth.ui.dryrun.ResumedBuildCheck;
+import dev.hearth.ui.dryrun.InterruptedBuild;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -81,9 +81,9 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private final AsyncValue<DownloadEstimate> downloads;
     private final DryRunTask dryRunTask;
     /** What the journal records about an unfinished run of this cluster. Empty if there is none. */
-    private final AsyncValue<Optional<ResumedBuildCheck>> unfinishedRun;
+    private final AsyncValue<Optional<InterruptedBuild>> unfinishedRun;
 
-    private ResumedBuildCheck resumeState = ResumedBuildCheck.NONE;
+    private InterruptedBuild resumeState = InterruptedBuild.NONE;
     private boolean resuming;
     private boolean entered;
     private Runnable leaveHandler = () -> {};
@@ -111,7 +111,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 .addListener((observable, oldValue, newValue) -> newValue.value()
                         .ifPresent(answer -> {
                             resuming = answer.isPresent();
-                            resumeState = answer.orElse(ResumedBuildCheck.NONE).withDryRun(resumeState.lastDryRun());
+                            resumeState = answer.orElse(InterruptedBuild.NONE).withDryRun(resumeState.lastDryRun());
                             recompute();
                         }));
         model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
@@ -131,7 +131,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private void reset() {
         stopBackgroundWork();
         resuming = false;
-        resumeState = ResumedBuildCheck.NONE;
+        resumeState = InterruptedBuild.NONE;
         filter.set(ChangeFilter.ALL);
         setState(State.none());
     }
@@ -286,7 +286,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         unfinishedRun.load(() -> {
             List<JournalEntry> journal = runPlan.history(spec.get().name());
             return UnfinishedRuns.findStart(journal)
-                    .map(startedAt -> new ResumedBuildCheck(UnfinishedRuns.completedSteps(journal), Optional.empty()));
+                    .map(startedAt -> new InterruptedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
         });
         dryRunTask.start(() -> durationHistory.applyTo(buildCluster.plan(spec.get())), this);
     }

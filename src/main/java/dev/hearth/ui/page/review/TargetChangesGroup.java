@@ -46,9 +46,9 @@ final class TargetChangesGroup extends VBox {
         setId("changes-" + target);
         Map<String, String> name = Map.of("place", new ChangeLabels(texts).target(target));
         toggle = new ExpandButton(
-                "fold-" + target,
-                texts.get("review.changes.unfold", name),
-                texts.get("review.changes.fold", name),
+                "toggle-" + target,
+                texts.get("review.changes.expand", name),
+                texts.get("review.changes.collapse", name),
                 false,
                 body);
         HBox title = rows.header(target);

@@ -69,9 +69,9 @@ final class FailureActionsPane extends VBox {
         this.texts = model.labels().texts();
         this.step = model.selectedProperty().get();
         remediateButton = Buttons.of(
-                "run-card-mend",
+                "run-card-fix",
                 Icon.SUGGEST,
-                texts.get("run.button.mend"),
+                texts.get("run.button.fix"),
                 () -> findRemediable().ifPresent(diagnosis::remediate),
                 Styles.SMALL);
         retryButton = Buttons.of("run-card-retry", Icon.RETRY, texts.get("run.button.retry"), retry, Styles.SMALL);
@@ -79,7 +79,7 @@ final class FailureActionsPane extends VBox {
         ObservableValue<Boolean> running = model.phaseProperty().map(RunPhase::isRunning);
         retryButton.disableProperty().bind(running);
         remediateButton.disableProperty().bind(running);
-        Buttons.withHelp(remediateButton, texts.get("help.run-mend"));
+        Buttons.withHelp(remediateButton, texts.get("help.run-fix"));
         Buttons.withHelp(retryButton, texts.get("help.run-retry"));
         Button stop = Buttons.of(
                 "run-card-stop",
@@ -154,7 +154,9 @@ final class FailureActionsPane extends VBox {
         otherCauses.getChildren().clear();
         if (findings.isEmpty()) {
             if (diagnosisState.getValue().running()) {
-                likeliestCause.getChildren().add(Labels.wrapping(texts.get("run.cause.looking"), "h-muted", "h-small"));
+                likeliestCause
+                        .getChildren()
+                        .add(Labels.wrapping(texts.get("run.cause.diagnosing"), "h-muted", "h-small"));
             }
         } else {
             likeliestCause
@@ -212,8 +214,8 @@ final class FailureActionsPane extends VBox {
                 .distinct()
                 .collect(Collectors.joining(", "));
         return rebootedNodes.isEmpty()
-                ? texts.get("run.button.mend")
-                : texts.get("run.button.mend.restart", Map.of("nodes", rebootedNodes));
+                ? texts.get("run.button.fix")
+                : texts.get("run.button.fix.restart", Map.of("nodes", rebootedNodes));
     }
 
     private static void setShown(Region region, boolean visible) {
@@ -232,7 +234,7 @@ final class FailureActionsPane extends VBox {
                 finding.offers().stream()
                         .map(offer -> Labels.wrapping(
                                 texts.get(
-                                        "run.cause.mend",
+                                        "run.cause.remediation",
                                         Map.of(
                                                 "node",
                                                 offer.node(),

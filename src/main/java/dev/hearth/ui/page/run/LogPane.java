@@ -347,7 +347,7 @@ final class LogPane extends VBox {
             setMinWidth(0);
             setPrefWidth(0);
             LazyTooltip.install(this, this::getText);
-            expander.getStyleClass().add("run-log-fold");
+            expander.getStyleClass().add("run-log-toggle");
             expander.setOnMouseClicked(click -> {
                 getListView().getSelectionModel().clearAndSelect(getIndex());
                 toggleSelected();
@@ -373,7 +373,7 @@ final class LogPane extends VBox {
             pseudoClassStateChanged(INNER, shown != null && shown.isNested());
             setAccessibleText(
                     collapsible
-                            ? text + ", " + model.labels().texts().get(expanded ? "graph.fold" : "graph.unfold")
+                            ? text + ", " + model.labels().texts().get(expanded ? "graph.collapse" : "graph.expand")
                             : text);
         }
     }

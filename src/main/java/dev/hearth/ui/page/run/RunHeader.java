@@ -74,7 +74,7 @@ final class RunHeader extends VBox {
                 withHelp(button("finish", Icon.FINISH, () -> model.stop(RunEvent.CancelMode.FINISH_STEPS))),
                 withHelp(button("stop", Icon.STOP, () -> setConfirmingStop(true))));
         question.setId("run-stop-question");
-        Button confirmStop = button("stop-sure", Icon.STOP, () -> model.stop(RunEvent.CancelMode.NOW));
+        Button confirmStop = button("stop-confirm", Icon.STOP, () -> model.stop(RunEvent.CancelMode.NOW));
         confirmStop.getStyleClass().add("danger");
         confirmButtons = row(button("keep", Icon.RUN, this::cancelStop), confirmStop);
         EscapeKeyHandler.install(confirmButtons, () -> {

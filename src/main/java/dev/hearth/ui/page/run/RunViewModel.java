@@ -167,7 +167,7 @@ public final class RunViewModel implements PageModel {
     @Override
     public boolean onPrimaryAction() {
         if (operation() != OperationType.BUILD) {
-            navigator.accept(RunOperationTexts.nextPage(operation(), phase.get()));
+            navigator.accept(RunPageLabels.nextPage(operation(), phase.get()));
         }
         return operation() == OperationType.BUILD;
     }
@@ -366,8 +366,8 @@ public final class RunViewModel implements PageModel {
                         : Optional.of(
                                 details.create(run.step(selected.get()), selected.get(), instant, this::evidence)));
         activity.set(phase.get().isRunning() ? details.describeProgress(run, instant) : details.describeOutcome(run));
-        headline.set(RunOperationTexts.headline(operation(), phase.get(), labels.texts()));
-        primaryText.set(RunOperationTexts.primaryButtonText(operation(), phase.get(), labels.texts()));
+        headline.set(RunPageLabels.headline(operation(), phase.get(), labels.texts()));
+        primaryText.set(RunPageLabels.primaryButtonText(operation(), phase.get(), labels.texts()));
         mayGoBack.set(!phase.get().isRunning());
         problems.set(phase.get() == RunPhase.FAILED ? details.problems(run) : stallWarnings(run));
     }

@@ -37,7 +37,7 @@ public final class SleepInhibitor {
         Texts texts = model.labels().texts();
         PreparedPlan prepared = model.planProperty().getValue().orElseThrow();
         String cluster = prepared.spec().name();
-        String headline = RunOperationTexts.headline(prepared.operation(), phase, texts);
+        String headline = RunPageLabels.headline(prepared.operation(), phase, texts);
         inhibitWanted = phase.isRunning();
         background.execute(() -> reconcile(texts.get("run.awake", Map.of("cluster", cluster))));
         if (!inhibitWanted) {

@@ -5,8 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.WellKnownStepIds;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
@@ -42,7 +42,7 @@ record BuildSummary(
     }
 
     /** A step's evidence and the time at which it was recorded. */
-    record Observation(StepEvidence evidence, Instant at) {}
+    record Observation(StepObservation evidence, Instant at) {}
 
     /**
      * The result for one item.

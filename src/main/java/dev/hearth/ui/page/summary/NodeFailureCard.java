@@ -16,33 +16,34 @@ final class NodeFailureCard extends VBox {
     NodeFailureCard(BuildSummary summary, String quorum, ObservableValue<String> failoverText, Texts texts) {
         Label quorumLabel = Labels.wrapping(quorum, "h-small");
         quorumLabel.setId("done-quorum");
-        Card card = new Card(Icon.SHIELD, texts.get("done.dies"), quorumLabel);
+        Card card = new Card(Icon.SHIELD, texts.get("done.failure"), quorumLabel);
         card.setSpacing(9);
         PlatformSpec platform = summary.spec().platform();
         if (platform != null && summary.spec().nodes().size() > 1) {
             Label ingressLabel = Labels.wrapping(
                     texts.get(
-                                    "done.dies.pages",
+                                    "done.failure.ingress",
                                     Map.of(
                                             "address",
-                                            summary.spec().addresses().traefik().toString())) + " "
-                            + texts.get(platform.highAvailability() ? "done.dies.argo.ha" : "done.dies.argo.one"),
+                                            summary.spec().addresses().traefik().toString()))
+                            + " "
+                            + texts.get(platform.highAvailability() ? "done.failure.argo.ha" : "done.failure.argo.one"),
                     "h-small");
-            ingressLabel.setId("done-dies-pages");
+            ingressLabel.setId("done-failure-ingress");
             card.getChildren().add(ingressLabel);
         }
         if (summary.quorum().faultTolerance() > 0 && summary.spec().apiNode().isEmpty()) {
             Label failoverLabel = Labels.wrapping("", "h-small");
-            failoverLabel.setId("done-drill");
+            failoverLabel.setId("done-failover-test");
             failoverLabel.textProperty().bind(failoverText);
             card.getChildren().add(failoverLabel);
         }
-        card.getChildren().add(Labels.wrapping(texts.get("done.dies.do"), "h-small"));
+        card.getChildren().add(Labels.wrapping(texts.get("done.failure.advice"), "h-small"));
         if (platform != null) {
             String keptAt = platform.recovery().backupLocation();
             Label recoveryKitLabel = Labels.wrapping(
                     texts.get(
-                            keptAt == null ? "done.dies.kit" : "done.dies.kit.kept",
+                            keptAt == null ? "done.failure.kit" : "done.failure.kit.kept",
                             Map.of(
                                     "majority",
                                     Integer.toString(summary.quorum().majority()),
@@ -51,7 +52,7 @@ final class NodeFailureCard extends VBox {
                                     "kept",
                                     keptAt == null ? "" : keptAt)),
                     "h-small");
-            recoveryKitLabel.setId("done-dies-kit");
+            recoveryKitLabel.setId("done-failure-kit");
             card.getChildren().add(recoveryKitLabel);
         }
         getChildren().add(card);

@@ -99,7 +99,7 @@ public final class SummaryPage implements WizardPage {
         return card(
                 "done.next",
                 Icon.NEXT,
-                label(texts.get("done.next.look"), "h-small"),
+                label(texts.get("done.next.nodes"), "h-small"),
                 new CopyableLine("done-next-nodes", kubectl + "get nodes -o wide", texts),
                 label(texts.get("done.next.pods"), "h-small"),
                 new CopyableLine("done-next-pods", kubectl + "get pods -A", texts),

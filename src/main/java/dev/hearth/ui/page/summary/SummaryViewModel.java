@@ -196,7 +196,7 @@ public final class SummaryViewModel implements PageModel {
                 .map(state -> state.value()
                         .flatMap(last -> last)
                         .map(last -> texts.get(
-                                        "done.dies.drilled",
+                                        "done.failure.tested",
                                         Map.of(
                                                 "age",
                                                 RelativeTime.format(last.at(), now(), texts),
@@ -205,10 +205,10 @@ public final class SummaryViewModel implements PageModel {
                                 + last.downtimes().stream()
                                         .map(downtime -> " "
                                                 + texts.get(
-                                                        "done.dies.drilled." + downtime.service(),
+                                                        "done.failure.tested." + downtime.service(),
                                                         Map.of("seconds", downtime.seconds())))
                                         .collect(Collectors.joining()))
-                        .orElseGet(() -> texts.get("done.dies.drill")));
+                        .orElseGet(() -> texts.get("done.failure.untested")));
     }
 
     /** Describes what the failure of a server means with this number of servers. */

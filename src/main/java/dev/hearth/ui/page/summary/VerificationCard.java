@@ -36,7 +36,7 @@ final class VerificationCard extends VBox {
                 .count();
         Label count = Labels.singleLine(
                 texts.get(
-                        "done.proof.count",
+                        "done.verification.count",
                         Map.of(
                                 "proved",
                                 Long.toString(verifiedCount),
@@ -44,23 +44,23 @@ final class VerificationCard extends VBox {
                                 Integer.toString(summary.verifications().size()))),
                 "h-muted",
                 "h-small");
-        count.setId("done-proved");
+        count.setId("done-verified");
         count.setMinWidth(USE_PREF_SIZE);
         VBox rows = new VBox(8);
-        rows.setId("done-proofs");
+        rows.setId("done-verifications");
         summary.verifications().forEach(each -> rows.getChildren().add(row(each, texts, now)));
-        getChildren().add(new Card(Icon.SHIELD, texts.get("done.proof"), rows).withHeaderControls(count));
+        getChildren().add(new Card(Icon.SHIELD, texts.get("done.verification"), rows).withHeaderControls(count));
     }
 
     private static HBox row(Verification verification, Texts texts, Instant now) {
         boolean verified = verification.observation().isPresent();
-        String title = texts.get("done.proof." + verification.item().id());
+        String title = texts.get("done.verification." + verification.item().id());
         String evidenceText = verification
                 .observation()
                 .map(observation -> texts.get(observation.evidence().message()))
-                .orElseGet(() -> texts.get("done.unseen"));
+                .orElseGet(() -> texts.get("done.not-verified"));
         Label evidence = Labels.wrapping(evidenceText, verified ? "h-mono" : "h-muted", "h-small");
-        evidence.setId("done-proof-" + verification.item().id());
+        evidence.setId("done-verification-" + verification.item().id());
         VBox labels = new VBox(1, Labels.wrapping(title, "h-medium", "h-small"), evidence);
         HBox.setHgrow(labels, Priority.ALWAYS);
         String time = verification
@@ -70,7 +70,7 @@ final class VerificationCard extends VBox {
                         : TIME.format(observation.at()))
                 .orElse("");
         Label timeLabel = Labels.singleLine(time, "h-muted", "h-mono", "h-small");
-        timeLabel.setId("done-proof-" + verification.item().id() + "-at");
+        timeLabel.setId("done-verification-" + verification.item().id() + "-at");
         timeLabel.setMinWidth(USE_PREF_SIZE);
         HBox row = new HBox(
                 10, (verified ? Icon.OK : Icon.PENDING).create(verified ? "h-done" : "h-waiting"), labels, timeLabel);

@@ -35,7 +35,7 @@ final class ForgetClusterDialog {
      * @param name the name under which the cluster is listed
      */
     static ModalDialog of(ForgetClusterViewModel model, ForgetCluster.Inventory inventory, String name, Texts texts) {
-        Button cancel = Buttons.of("forget-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), model::cancel);
+        Button cancel = Buttons.of("forget-cancel", Icon.CANCELLED, texts.get("maintenance.cancel"), model::cancel);
         Button confirm = Buttons.withHelp(
                 Buttons.of("forget-confirm", Icon.DELETE, texts.get("forget.confirm"), model::confirm, Styles.DANGER),
                 texts.get("forget.help"));

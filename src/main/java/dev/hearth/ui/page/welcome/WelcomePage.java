@@ -97,7 +97,7 @@ public final class WelcomePage implements WizardPage {
                         model::startPractice,
                         Styles.LARGE));
         practiceCard.lookupAll("#welcome-practice").forEach(node -> node.setDisable(practice));
-        unreadable.setId("unread");
+        unreadable.setId("unreadable");
         Card openCard = new Card(Icon.OPEN, texts.get("welcome.open.title"), recent, unreadable)
                 .withHeaderControls(
                         Buttons.of("welcome-open-file", Icon.FILE, texts.get("welcome.open.file"), model::openFile),
@@ -189,7 +189,7 @@ public final class WelcomePage implements WizardPage {
                         .map(problem -> new ProblemRow(problem, texts))
                         .toList());
         if (!remaining.isEmpty()) {
-            unreadable.getChildren().addFirst(Labels.wrapping(texts.get("welcome.unread"), "h-muted"));
+            unreadable.getChildren().addFirst(Labels.wrapping(texts.get("welcome.unreadable"), "h-muted"));
         }
         unreadable.setManaged(!remaining.isEmpty());
     }
@@ -282,8 +282,8 @@ public final class WelcomePage implements WizardPage {
         Optional<Instant> startedAt =
                 Optional.ofNullable(model.unfinishedBuildsProperty().get().get(saved.name()));
         if (startedAt.isPresent()) {
-            Label state =
-                    Labels.singleLine(texts.get("welcome.open.begun", Map.of("age", age(startedAt.get()))), "h-state");
+            Label state = Labels.singleLine(
+                    texts.get("welcome.open.incomplete", Map.of("age", age(startedAt.get()))), "h-state");
             state.setGraphic(Icon.PENDING.create("h-running"));
             return state;
         } else if (saved.lastHealthCheck().isEmpty()) {

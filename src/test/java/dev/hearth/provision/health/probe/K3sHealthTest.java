@@ -86,7 +86,7 @@ class K3sHealthTest {
 
     @Test
     void reportsDnsOutageWhileFailedServerStillCountsAsReady() throws Exception {
-        ports.put("node1", LocalNetwork.TcpProbeResult.State.SILENT);
+        ports.put("node1", LocalNetwork.TcpProbeResult.State.NO_RESPONSE);
         assertEquals(
                 List.of(
                         "node-unavailable {address=192.168.5.11, code=unreachable, node=node1}",

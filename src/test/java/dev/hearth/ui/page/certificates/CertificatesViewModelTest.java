@@ -194,8 +194,8 @@ class CertificatesViewModelTest {
         "route53, DNS_NOT_SEEN, certificates.domain",
         "rfc2136, DNS_TSIG_KEY_UNKNOWN, certificates.rfc2136.key-name",
         "rfc2136, DNS_UNREACHABLE, certificates.rfc2136.server",
-        "route53, DNS_UNREACHABLE, rehearsal",
-        "route53, DNS_CLOCK, rehearsal",
+        "route53, DNS_UNREACHABLE, dns-test",
+        "route53, DNS_CLOCK, dns-test",
     })
     void reportsTestFailureAtRelevantField(String provider, ProblemCode code, String field) {
         enterRoute53();

@@ -88,8 +88,8 @@ class ClusterHostKeyChangeIT {
     void refusedOperationOffersHostKeyDialog() {
         Stage stage = open();
         fake.failure = Optional.of(CHANGED);
-        Fx.run(() -> maintenance.openAndConfirm(OperationType.DRILL, "", "", false));
-        trust(new KeyboardDriver(stage).tabTo("aftercare-new-key"));
+        Fx.run(() -> maintenance.openAndConfirm(OperationType.FAILOVER_TEST, "", "", false));
+        trust(new KeyboardDriver(stage).tabTo("maintenance-new-key"));
         assertEquals(Set.of(), fake.hosts.changed());
         assertEquals(
                 Optional.empty(),

@@ -12,7 +12,7 @@ import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -266,7 +266,7 @@ class ClusterViewModelTest {
         fake.emit(new RunEvent.RunStarted(fake.prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, fake.stepIds()));
         fake.emit(new RunEvent.StepProbing(StepId.of("node1/connect")));
         fake.emit(new RunEvent.StepSatisfied(
-                StepId.of("node1/connect"), StepEvidence.of(LocalizableMessage.verbatim("ssh"))));
+                StepId.of("node1/connect"), StepObservation.of(LocalizableMessage.verbatim("ssh"))));
         assertEquals(StepStatus.WAITING, status("node1/config"));
         assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
@@ -309,7 +309,7 @@ class ClusterViewModelTest {
         model.select(fake.ordinal("node1/connect"));
         assertEquals("Unknown", model.labels().status(status("node1/connect")));
         assertEquals(
-                "asked",
+                "not-checked",
                 model.detailProperty()
                         .getValue()
                         .orElseThrow()

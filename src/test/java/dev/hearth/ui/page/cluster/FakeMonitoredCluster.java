@@ -37,7 +37,7 @@ import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -441,7 +441,7 @@ final class FakeMonitoredCluster {
             emit(new RunEvent.StepProbing(id));
             emit(overrides.getOrDefault(
                     id.value(),
-                    new RunEvent.StepSatisfied(id, StepEvidence.of(LocalizableMessage.verbatim("as planned")))));
+                    new RunEvent.StepSatisfied(id, StepObservation.of(LocalizableMessage.verbatim("as planned")))));
         }
         emit(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(4)));
     }

@@ -54,16 +54,16 @@ class MaintenanceDialogIT {
                         .getSelectionModel()
                         .select(1));
         state.assertShows("snapshots", "before-the-move-node1-1795003200", "6.4 MB");
-        state.assertShows("snapshots-unseen", "192.168.5.13");
+        state.assertShows("snapshots-unavailable", "192.168.5.13");
         state.assertEnabled("snapshot-restore");
     }
 
     @Test
     void restoreRequiresTypedConfirmation() {
         PageState state = takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
-        state.assertShows("aftercare-dialog", "etcd-snapshot-node2-1795348800");
-        state.assertShows("aftercare-typed");
-        state.assertDisabled("aftercare-go");
+        state.assertShows("maintenance-dialog", "etcd-snapshot-node2-1795348800");
+        state.assertShows("maintenance-typed");
+        state.assertDisabled("maintenance-go");
     }
 
     @Test
@@ -75,31 +75,31 @@ class MaintenanceDialogIT {
                 List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
                 scene -> assertEquals(
                         "_Reset etcd",
-                        ((Labeled) scene.lookup("#aftercare-go")).getText(),
+                        ((Labeled) scene.lookup("#maintenance-go")).getText(),
                         "a cluster reset restores no snapshot"));
     }
 
     @Test
     void upgradeListsVersionOfEachNode() {
         PageState state = takeScreenshot("cluster-upgrade", OperationType.UPGRADE, scene -> {});
-        state.assertShows("aftercare-versions", "node1", "node2", "node3", "v1.36.1+k3s1", "kube-vip v1.2.4");
-        state.assertEnabled("aftercare-go");
+        state.assertShows("maintenance-versions", "node1", "node2", "node3", "v1.36.1+k3s1", "kube-vip v1.2.4");
+        state.assertEnabled("maintenance-go");
     }
 
     @Test
     void sealingKeyRotationNeedsNoTypedConfirmation() {
         PageState state = takeScreenshot("cluster-sealing-key", OperationType.SEALING_KEY, scene -> {});
-        state.assertHidden("aftercare-typed");
-        state.assertEnabled("aftercare-go");
+        state.assertHidden("maintenance-typed");
+        state.assertEnabled("maintenance-go");
     }
 
     @Test
     void removalListsLocalVolumesThatWillBeLost() {
         PageState state =
                 takeScreenshot("cluster-remove-volumes", OperationType.REMOVAL, MaintenanceDialogIT::selectThirdNode);
-        state.assertShows("aftercare-volumes-list", "apps/photos", "200Gi", "apps/old-wiki");
-        state.assertShows("aftercare-losing");
-        state.assertDisabled("aftercare-go");
+        state.assertShows("maintenance-volumes-list", "apps/photos", "200Gi", "apps/old-wiki");
+        state.assertShows("maintenance-losing");
+        state.assertDisabled("maintenance-go");
     }
 
     @Test
@@ -107,7 +107,7 @@ class MaintenanceDialogIT {
         takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, "Unknown", scene -> {
             selectThirdNode(scene);
             assertTrue(
-                    ((Labeled) scene.lookup("#aftercare-quorum"))
+                    ((Labeled) scene.lookup("#maintenance-quorum"))
                             .getText()
                             .startsWith("Currently 0 of 3 servers can fail."),
                     "the offline server counts as failed");
@@ -116,7 +116,7 @@ class MaintenanceDialogIT {
 
     private static void selectThirdNode(Scene scene) {
         @SuppressWarnings("unchecked")
-        ComboBox<String> node = (ComboBox<String>) scene.lookup("#aftercare-node");
+        ComboBox<String> node = (ComboBox<String>) scene.lookup("#maintenance-node");
         node.setValue("node3");
     }
 
@@ -189,7 +189,7 @@ class MaintenanceDialogIT {
                 scene -> {
                     prepare.accept(scene);
                     // Move the focus away from the text field, because its caret blinks.
-                    scene.lookup("#aftercare-cancel").requestFocus();
+                    scene.lookup("#maintenance-cancel").requestFocus();
                     assertEquals(List.of(), AccessibilityCheck.findViolations(scene.getRoot()));
                 });
     }

@@ -157,7 +157,7 @@ class MaintenanceViewModelIT {
         assertFalse(isReady());
         model.confirm();
         assertEquals(List.of(), fake.calls);
-        model.openConfirmation(OperationType.DRILL);
+        model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(ProblemCode.DRILL_ONE_SERVER), blockers());
     }
 
@@ -344,7 +344,7 @@ class MaintenanceViewModelIT {
     void pausesAutoRefreshWhileDialogIsOpen() {
         openCluster(2);
         fake.completeDryRun(Map.of());
-        model.openConfirmation(OperationType.GROWTH);
+        model.openConfirmation(OperationType.ADD_NODE);
         assertEquals(List.of(false, true), fake.hosts.attendedCalls);
         fake.advanceTime(Duration.ofSeconds(30));
         assertEquals(1, fake.dryRunListeners.size());
@@ -367,7 +367,7 @@ class MaintenanceViewModelIT {
                         "node1/connect",
                         Problem.blocking(
                                 ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
-        model.openConfirmation(OperationType.DRILL);
+        model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(ProblemCode.SSH_PASSWORD_MISSING), blockers());
         assertFalse(isReady());
         openCluster(2);
@@ -377,7 +377,7 @@ class MaintenanceViewModelIT {
                         "node1/facts",
                         Problem.blocking(
                                 ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.11", "user", "hearth")))));
-        model.openConfirmation(OperationType.DRILL);
+        model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(), blockers(), "a wrong password does not block, because the correct one may be lost");
     }
 

@@ -46,9 +46,9 @@ class RecordedRunTest {
                         OperationType.BUILD,
                         OperationType.BUILD,
                         OperationType.REPAIR,
-                        OperationType.GROWTH,
-                        OperationType.GROWTH,
-                        OperationType.DRILL),
+                        OperationType.ADD_NODE,
+                        OperationType.ADD_NODE,
+                        OperationType.FAILOVER_TEST),
                 runs.stream().map(RecordedRun::operation).toList());
         assertEquals(Optional.empty(), runs.get(3).end());
     }

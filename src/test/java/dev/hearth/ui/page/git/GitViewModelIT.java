@@ -218,8 +218,8 @@ class GitViewModelIT {
     @ParameterizedTest
     @CsvSource({
         "'', '', EMPTY",
-        "main, README.md LICENSE, FRESH",
-        "main, README.md .hearth apps/x.yaml, OURS",
+        "main, README.md LICENSE, INITIAL_FILES",
+        "main, README.md .hearth apps/x.yaml, THIS_CLUSTER",
         "main, src/Main.java README.md, FOREIGN",
         "master, README.md, BRANCH_MISSING",
     })
@@ -251,7 +251,7 @@ class GitViewModelIT {
         assertEquals(
                 "hearth/" + draft.get().name(), draft.get().platform().git().branch());
         assertEquals(
-                Ownership.OWN,
+                Ownership.DEDICATED_BRANCH,
                 page.connectionTest()
                         .stateProperty()
                         .get()
@@ -274,7 +274,7 @@ class GitViewModelIT {
         adapters.git.push("main", Map.of(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another")));
         page.toggleConnectionTest();
         assertEquals(
-                Ownership.ANOTHER,
+                Ownership.OTHER_CLUSTER,
                 page.connectionTest()
                         .stateProperty()
                         .get()

@@ -130,7 +130,7 @@ class ReviewPageIT {
         assertEquals("192.168.5.200", text("#review-vip"));
         assertEquals("node4\u00a0(192.168.5.14)", text("#review-agents"));
         assertShowsChangesAndStepsOfSelection();
-        Fx.run(() -> ((ButtonBase) node("#fold-node4")).fire());
+        Fx.run(() -> ((ButtonBase) node("#toggle-node4")).fire());
         assertTrue(Fx.get(() -> isShown("#changes-node4 .h-change-row")));
 
         int changeCount = Fx.get(() -> model.stateProperty().get().dryRun().count());

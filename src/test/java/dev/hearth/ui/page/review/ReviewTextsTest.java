@@ -75,17 +75,17 @@ class ReviewTextsTest {
 
     @Test
     void groupsNodesWithSameLogin() {
-        String all = texts.get("review.rights.all", Map.of("count", "3"));
+        String all = texts.get("review.permissions.all", Map.of("count", "3"));
         assertEquals(
-                List.of(texts.get("review.rights.free", Map.of("user", "admin", "nodes", all))),
+                List.of(texts.get("review.permissions.passwordless", Map.of("user", "admin", "nodes", all))),
                 permissions(new ClusterDraft.Ssh("admin", "", "", "", "none", "")));
         assertEquals(
-                List.of(texts.get("review.rights.password", Map.of("user", "admin", "nodes", all))),
+                List.of(texts.get("review.permissions.password", Map.of("user", "admin", "nodes", all))),
                 permissions(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
         assertEquals(
                 List.of(
-                        texts.get("review.rights.free", Map.of("user", "admin", "nodes", "node1, node2")),
-                        texts.get("review.rights.root", Map.of("user", "root", "nodes", "node3"))),
+                        texts.get("review.permissions.passwordless", Map.of("user", "admin", "nodes", "node1, node2")),
+                        texts.get("review.permissions.root", Map.of("user", "root", "nodes", "node3"))),
                 new PermissionsText(texts)
                         .describe(spec(UiSamples.draft()
                                 .withNodes(List.of(

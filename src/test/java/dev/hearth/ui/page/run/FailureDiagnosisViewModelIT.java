@@ -226,14 +226,14 @@ class FailureDiagnosisViewModelIT {
                 .failStep("node2/join-server");
         Fx.await(
                 "the cause is found",
-                () -> stage.getScene().lookup("#run-card-mend") instanceof Button remediateButton
+                () -> stage.getScene().lookup("#run-card-fix") instanceof Button remediateButton
                         && remediateButton.isVisible());
         assertTrue(
                 Fx.get(() -> stage.getScene().lookup("#run-card-stop").isVisible()), "other steps are still running");
         uiScenario.end(RunEvent.Outcome.FAILED);
         Fx.await(
                 "the remediation button is enabled",
-                () -> !stage.getScene().lookup("#run-card-mend").isDisabled());
+                () -> !stage.getScene().lookup("#run-card-fix").isDisabled());
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(stage.getScene().getRoot())));
@@ -243,11 +243,11 @@ class FailureDiagnosisViewModelIT {
                 Fx.get(() -> ClippingCheck.findClipped(stage.getScene().getRoot()).stream()
                         .filter(message -> message.contains("is cut"))
                         .toList()));
-        Fx.run(() -> ((Button) stage.getScene().lookup("#run-card-mend")).fire());
+        Fx.run(() -> ((Button) stage.getScene().lookup("#run-card-fix")).fire());
         Fx.await("the run has resumed", () -> uiScenario.startedModes.size() == 2);
         Fx.await(
                 "the failure is no longer shown",
-                () -> stage.getScene().lookup("#run-card-mend") == null
+                () -> stage.getScene().lookup("#run-card-fix") == null
                         && stage.getScene().lookup(".run-problem") == null);
         Fx.run(stage::close);
     }
@@ -264,9 +264,9 @@ class FailureDiagnosisViewModelIT {
                 .end(RunEvent.Outcome.FAILED);
         Fx.await(
                 "the cause is found",
-                () -> stage.getScene().lookup("#run-card-mend") instanceof Button remediateButton
+                () -> stage.getScene().lookup("#run-card-fix") instanceof Button remediateButton
                         && !remediateButton.isDisabled());
-        Node remediateButton = stage.getScene().lookup("#run-card-mend");
+        Node remediateButton = stage.getScene().lookup("#run-card-fix");
         List<String> beside = Fx.get(() -> remediateButton.getParent().getChildrenUnmodifiable().stream()
                 .filter(Label.class::isInstance)
                 .map(label -> ((Label) label).getText())

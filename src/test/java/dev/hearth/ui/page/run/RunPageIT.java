@@ -130,7 +130,7 @@ class RunPageIT {
         otherScenario.runUntilJoins().startJoin("node2/join-server", 1).pollStep("node2/join-server", 2, suspect);
         Fx.await("the cause is shown", () -> stage.getScene().lookup("#run-hint") != null);
         String cause = texts.get(
-                "status.hindered",
+                "status.stalled-by",
                 Map.of("cause", texts.get("problem." + suspect.code().id() + ".title")));
         assertTrue(Fx.get(() -> stage.getScene().lookup("#run-problem") == null), "the run has not failed");
         assertEquals(
@@ -197,9 +197,9 @@ class RunPageIT {
         Fx.run(() -> ((Button) find(stage, "#run-stop")).fire());
         assertEquals(List.of(), scenario.cancels);
         Fx.run(() -> ((Button) find(stage, "#run-keep")).fire());
-        assertFalse(Fx.get(() -> find(stage, "#run-stop-sure").getParent().isVisible()));
+        assertFalse(Fx.get(() -> find(stage, "#run-stop-confirm").getParent().isVisible()));
         Fx.run(() -> ((Button) find(stage, "#run-stop")).fire());
-        Fx.run(() -> ((Button) find(stage, "#run-stop-sure")).fire());
+        Fx.run(() -> ((Button) find(stage, "#run-stop-confirm")).fire());
         assertEquals(List.of(RunEvent.CancelMode.NOW), scenario.cancels);
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.LogLine;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.steps.StepDetail.Fact;
@@ -65,7 +65,7 @@ class RunReportViewModelTest {
         german.onEnter();
         scenario.start()
                 .logOutput("node1/config", MessageKey.RESTARTING_UNIT.of("k3s", "node1"))
-                .satisfyStep("cluster/vip", StepEvidence.of(MessageKey.VIP_HOLDER.of("192.168.5.200", "node1")));
+                .satisfyStep("cluster/vip", StepObservation.of(MessageKey.VIP_HOLDER.of("192.168.5.200", "node1")));
         assertEquals(
                 List.of("k3s wird auf node1 neu gestartet", "Aktuell cluster/vip: VIP 192.168.5.200 auf node1"),
                 german.log().all().stream().skip(1).map(LogLine::text).toList());

@@ -13,8 +13,8 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.MessageKey;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
@@ -302,7 +302,7 @@ class RunViewModelIT {
         assertEquals(
                 RunEvent.Outcome.READY,
                 scenario.draft.lastRunProperty().get().orElseThrow().outcome().orElseThrow());
-        assertEquals(texts.get("run.show-proof"), model.primaryText().getValue());
+        assertEquals(texts.get("run.show-summary"), model.primaryText().getValue());
     }
 
     @Test
@@ -395,7 +395,7 @@ class RunViewModelIT {
         scenario.start()
                 .satisfyStep(
                         "node2/connect",
-                        StepEvidence.of(
+                        StepObservation.of(
                                 MessageKey.K3S_STILL_INSTALLED.of("node2"), new StepFact.K3sLeftInstalled("node2")));
         scenario.end(RunEvent.Outcome.READY);
         assertTrue(
@@ -438,11 +438,11 @@ class RunViewModelIT {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.onEnter();
         scenario.start()
-                .logOutput("node1/connect", "somebody printed canary-sudo")
+                .logOutput("node1/connect", "a command printed canary-sudo")
                 .applyStep("node1/connect", "evidence canary-sudo");
         String text = model.report(step -> List.of()).orElseThrow().text();
         assertTrue(text.contains("accepted findings\n  res.disk/node2\n"), text);
-        assertTrue(text.contains("somebody printed ***"), text);
+        assertTrue(text.contains("a command printed ***"), text);
         assertFalse(text.contains("canary"), text);
     }
 

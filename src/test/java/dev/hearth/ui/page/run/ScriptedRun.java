@@ -20,8 +20,8 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.cluster.StepOrder;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Cidr;
@@ -270,10 +270,10 @@ public final class ScriptedRun {
     }
 
     ScriptedRun applyStep(String id, String evidence) {
-        return applyStep(id, StepEvidence.of(LocalizableMessage.verbatim(evidence)));
+        return applyStep(id, StepObservation.of(LocalizableMessage.verbatim(evidence)));
     }
 
-    ScriptedRun applyStep(String id, StepEvidence evidence) {
+    ScriptedRun applyStep(String id, StepObservation evidence) {
         StepId step = StepId.of(id);
         emit(new RunEvent.StepProbing(step))
                 .emit(new RunEvent.StepActing(
@@ -288,16 +288,16 @@ public final class ScriptedRun {
     }
 
     ScriptedRun satisfyStep(String id, String evidence) {
-        return satisfyStep(id, StepEvidence.of(LocalizableMessage.verbatim(evidence)));
+        return satisfyStep(id, StepObservation.of(LocalizableMessage.verbatim(evidence)));
     }
 
-    private static StepEvidence etcdMemberReady() {
-        return StepEvidence.of(
+    private static StepObservation etcdMemberReady() {
+        return StepObservation.of(
                 LocalizableMessage.verbatim("Ready=True EtcdIsVoter=True"),
                 new StepFact.NodeConditions(Map.of("Ready", "True", "EtcdIsVoter", "True")));
     }
 
-    ScriptedRun satisfyStep(String id, StepEvidence evidence) {
+    ScriptedRun satisfyStep(String id, StepObservation evidence) {
         return emit(new RunEvent.StepProbing(StepId.of(id))).emit(new RunEvent.StepSatisfied(StepId.of(id), evidence));
     }
 

@@ -13,7 +13,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
@@ -96,7 +96,7 @@ class BuildSummaryTest {
                     each.endsWith("!")
                             ? new RunEvent.StepFailed(id, Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of()))
                             : new RunEvent.StepSatisfied(
-                                    id, StepEvidence.of(LocalizableMessage.verbatim("seen " + id.value()))));
+                                    id, StepObservation.of(LocalizableMessage.verbatim("seen " + id.value()))));
         }
         events.add(new RunEvent.RunEnded(
                 failed ? RunEvent.Outcome.FAILED : RunEvent.Outcome.READY, Duration.ofSeconds(9)));

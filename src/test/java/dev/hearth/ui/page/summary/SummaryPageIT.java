@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
@@ -61,7 +61,7 @@ class SummaryPageIT {
         });
         assertEquals(
                 Texts.forLocale(Locale.ENGLISH).get("age.days", Map.of("count", "3")),
-                Fx.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api-at")).getText()));
+                Fx.get(() -> ((Labeled) stage.getScene().lookup("#done-verification-api-at")).getText()));
         Fx.run(stage::close);
     }
 
@@ -75,7 +75,8 @@ class SummaryPageIT {
                 new ViewModelFactory(fake.adapters()).summary(scenario.draft, texts, Runnable::run, Runnable::run);
         fake.journal = scenario.entries();
         model.onEnter();
-        assertEquals(texts.get("done.dies.drill"), model.failoverTextProperty().getValue());
+        assertEquals(
+                texts.get("done.failure.untested"), model.failoverTextProperty().getValue());
         List<JournalEntry> entries = new ArrayList<>(scenario.entries());
         for (String seconds : List.of("9.1", "3.2")) {
             entries.add(new JournalEntry(
@@ -83,7 +84,8 @@ class SummaryPageIT {
                     fake.now.minus(Duration.ofDays(3)),
                     new RunEvent.StepDone(
                             StepId.of("cluster/failover"),
-                            StepEvidence.of(LocalizableMessage.EMPTY, new StepFact.Failover("node1", "node2", seconds)),
+                            StepObservation.of(
+                                    LocalizableMessage.EMPTY, new StepFact.Failover("node1", "node2", seconds)),
                             Duration.ofSeconds(20))));
         }
         fake.journal = entries;
@@ -140,7 +142,7 @@ class SummaryPageIT {
                 Fx.get(() -> ((TableView<?>) stage.getScene().lookup("#done-members"))
                         .getItems()
                         .size()));
-        assertTrue(Fx.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api")).getText())
+        assertTrue(Fx.get(() -> ((Labeled) stage.getScene().lookup("#done-verification-api")).getText())
                 .contains("pong"));
         assertEquals(leftEdge(stage, "#done-members"), leftEdge(stage, "#done-quorum"));
         assertTrue(

@@ -79,10 +79,10 @@ public final class AddNodeDialog {
                         model.reviewedPlanProperty(),
                         model.problemsProperty()),
                 running -> running);
-        this.back = Buttons.of("growth-back", Icon.BACK, texts.get("growth.back"), model::back);
+        this.back = Buttons.of("add-node-back", Icon.BACK, texts.get("add-node.back"), model::back);
         this.next = Buttons.withHelp(
-                Buttons.of("growth-next", Icon.NEXT, texts.get("growth.next"), model::next, Styles.ACCENT),
-                texts.get("help.growth-next"));
+                Buttons.of("add-node-next", Icon.NEXT, texts.get("add-node.next"), model::next, Styles.ACCENT),
+                texts.get("help.add-node-next"));
         content.setPrefSize(WIDTH, HEIGHT);
         content.setMinHeight(0);
     }
@@ -97,12 +97,12 @@ public final class AddNodeDialog {
     }
 
     private ModalDialog dialog(Runnable cancel) {
-        Button cancelButton = Buttons.of("growth-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), cancel);
+        Button cancelButton = Buttons.of("add-node-cancel", Icon.CANCELLED, texts.get("maintenance.cancel"), cancel);
         HBox buttons = new HBox(8, stepLabel, Labels.spacer(), cancelButton, back, next);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(Icon.ADD, texts.get("aftercare.growth").replace("_", ""), secrets, content, buttons);
+        Card card = new Card(Icon.ADD, texts.get("maintenance.add-node").replace("_", ""), secrets, content, buttons);
         card.setSpacing(12);
-        ModalDialog dialog = new ModalDialog("growth-dialog", card, editor.firstInput(), cancel);
+        ModalDialog dialog = new ModalDialog("add-node-dialog", card, editor.firstInput(), cancel);
         HostKeyDialog.install(dialog.overlay(), model.nodes().hostKeyCheck().promptProperty(), texts);
         // The dialog cannot navigate to a wizard page, so a problem moves the focus to the first empty secret field, or
         // else to the preflight findings.
@@ -126,18 +126,18 @@ public final class AddNodeDialog {
         content.getChildren()
                 .setAll(
                         switch (step) {
-                            case WHERE -> hostStep();
+                            case CONNECTION -> hostStep();
                             case CHECKS -> checks;
                             case REVIEW -> reviewStep();
                         });
-        stepLabel.setText(texts.get("growth.step." + step.name().toLowerCase(Locale.ROOT)));
-        back.setVisible(step != Step.WHERE);
+        stepLabel.setText(texts.get("add-node.step." + step.name().toLowerCase(Locale.ROOT)));
+        back.setVisible(step != Step.CONNECTION);
         back.setManaged(back.isVisible());
         updateSecretsVisibility();
         // If the user went back during a check, the focus stays on Back.
         next.setDisable(false);
         updateNextButton();
-        if (attached && step == Step.WHERE) {
+        if (attached && step == Step.CONNECTION) {
             next.requestFocus();
         }
     }
@@ -150,8 +150,8 @@ public final class AddNodeDialog {
     private void updateNextButton() {
         boolean reviewing = model.stepProperty().getValue() == Step.REVIEW;
         boolean needsRecheck = reviewing && model.missingSecrets().wasEdited();
-        next.setText(texts.get(needsRecheck ? "growth.again" : reviewing ? "growth.go" : "growth.next"));
-        Buttons.withHelp(next, texts.get(reviewing && !needsRecheck ? "help.growth-go" : "help.growth-next"));
+        next.setText(texts.get(needsRecheck ? "add-node.refresh" : reviewing ? "add-node.go" : "add-node.next"));
+        Buttons.withHelp(next, texts.get(reviewing && !needsRecheck ? "help.add-node-go" : "help.add-node-next"));
         next.setGraphic((needsRecheck ? Icon.RETRY : reviewing ? Icon.RUN : Icon.NEXT).create());
         boolean focused = next.isFocused();
         boolean wasDisabled = next.isDisabled();
@@ -189,19 +189,19 @@ public final class AddNodeDialog {
     }
 
     private void updateSecretsVisibility() {
-        secrets.setVisible(model.stepProperty().getValue() != Step.WHERE && !secretRows.isEmpty());
+        secrets.setVisible(model.stepProperty().getValue() != Step.CONNECTION && !secretRows.isEmpty());
         secrets.setManaged(secrets.isVisible());
     }
 
     private Node hostStep() {
         Label reachability = Labels.wrapping("", "h-small");
-        reachability.setId("growth-there");
+        reachability.setId("add-node-probe");
         model.sshReachabilityProperty()
                 .subscribe(value -> reachability.setText(texts.get(
-                        value.map(state -> "growth.there." + state.name().toLowerCase(Locale.ROOT))
-                                .orElse("growth.there.unknown"))));
+                        value.map(state -> "add-node.probe." + state.name().toLowerCase(Locale.ROOT))
+                                .orElse("add-node.probe.unknown"))));
         Label quorum = Labels.wrapping("", "h-small");
-        quorum.setId("growth-quorum");
+        quorum.setId("add-node-quorum");
         model.draft().validationProperty().subscribe(checked -> {
             ClusterSpec spec = checked.spec();
             quorum.setText(spec == null ? "" : QuorumText.of(spec.quorum(), texts));
@@ -216,7 +216,7 @@ public final class AddNodeDialog {
 
     private Node reviewStep() {
         UncachedScrollPane scroll =
-                UncachedScrollPane.focusableList("growth-changes", texts.get("review.changes.title"), rows);
+                UncachedScrollPane.focusableList("add-node-changes", texts.get("review.changes.title"), rows);
         VBox.setVgrow(scroll, Priority.ALWAYS);
         updateReview();
         return scroll;
@@ -226,13 +226,13 @@ public final class AddNodeDialog {
         rows.getChildren().clear();
         dryRunning.getValue().ifPresent(running -> {
             if (running) {
-                rows.getChildren().add(statusLabel(Icon.SEARCH, "h-running", texts.get("growth.looking")));
+                rows.getChildren().add(statusLabel(Icon.SEARCH, "h-running", texts.get("add-node.dry-run")));
             } else {
                 model.problemsProperty()
                         .getValue()
                         .forEach(problem -> rows.getChildren().add(new ProblemRow(problem, texts)));
                 if (model.missingSecrets().isBlocked()) {
-                    rows.getChildren().add(statusLabel(Icon.INFO, "h-running", texts.get("growth.unseen")));
+                    rows.getChildren().add(statusLabel(Icon.INFO, "h-running", texts.get("add-node.secret-needed")));
                 } else {
                     model.reviewedPlanProperty().getValue().ifPresent(this::showDryRunResult);
                 }
@@ -246,7 +246,7 @@ public final class AddNodeDialog {
         boolean onlyFirewallChanges = model.review().existingNodeChangeCount() == 0 && !firewallChanges.isEmpty();
         String summary = onlyFirewallChanges
                 ? texts.get(
-                        "cli.add.openings",
+                        "cli.add.firewall-rules",
                         Map.of(
                                 "rules",
                                 String.valueOf(firewallChanges.size()),
@@ -273,15 +273,15 @@ public final class AddNodeDialog {
                         summary));
         if (!model.review().restartedWorkloads().isEmpty()) {
             Label restartNote = Labels.wrapping(texts.get(
-                    "cli.add.everywhere", Map.of("objects", model.review().restartedWorkloads())));
-            restartNote.setId("growth-everywhere");
+                    "cli.add.rolling-restart", Map.of("objects", model.review().restartedWorkloads())));
+            restartNote.setId("add-node-rolling-restart");
             restartNote.setGraphic(Icon.INFO.create("h-running"));
             rows.getChildren().add(restartNote);
         }
         List<Problem> postponedProblems = model.postponed().problems();
         if (!postponedProblems.isEmpty()) {
-            Label postponedNote = Labels.wrapping(texts.get("growth.later"));
-            postponedNote.setId("growth-later");
+            Label postponedNote = Labels.wrapping(texts.get("add-node.later"));
+            postponedNote.setId("add-node-later");
             postponedNote.setGraphic(Icon.PENDING.create("h-muted"));
             rows.getChildren().add(postponedNote);
             postponedProblems.stream()
@@ -295,7 +295,7 @@ public final class AddNodeDialog {
 
     private static Label statusLabel(Icon icon, String style, String text) {
         Label label = Labels.wrapping(text, "h-strong");
-        label.setId("growth-others");
+        label.setId("add-node-others");
         label.setGraphic(icon.create(style));
         return label;
     }

@@ -53,7 +53,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
 
     /** The steps of the dialog, in order. */
     enum Step {
-        WHERE,
+        CONNECTION,
         CHECKS,
         REVIEW
     }
@@ -68,7 +68,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     private final RecoveryPassphrasePrompt kitPassphrase;
     private final MissingSecretFields missingSecrets;
     private final int index;
-    private final ObjectProperty<Step> step = new SimpleObjectProperty<>(Step.WHERE);
+    private final ObjectProperty<Step> step = new SimpleObjectProperty<>(Step.CONNECTION);
     private final ObjectProperty<DryRunResult> dryRun = new SimpleObjectProperty<>(DryRunResult.empty());
     private final ObjectProperty<Optional<PreparedPlan>> reviewedPlan = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
@@ -194,7 +194,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     /** Advances to the next step, or shows the missing input. */
     void next() {
         switch (step.get()) {
-            case WHERE -> {
+            case CONNECTION -> {
                 if (draft.spec().isPresent()) {
                     step.set(Step.CHECKS);
                     if (!nodes.preflight().isResultCurrent()) {
@@ -225,7 +225,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     /** Returns to the previous step and keeps the input. */
     void back() {
         stop();
-        step.set(step.get() == Step.REVIEW ? Step.CHECKS : Step.WHERE);
+        step.set(step.get() == Step.REVIEW ? Step.CHECKS : Step.CONNECTION);
     }
 
     /** Stops all background work without changing anything. */
@@ -360,7 +360,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     /** Returns whether the user can advance. */
     boolean canContinue() {
         return switch (step.get()) {
-            case WHERE -> true;
+            case CONNECTION -> true;
             case CHECKS -> nodes.preflight().stateProperty().get().phase() != PreflightViewModel.Phase.RUNNING;
             case REVIEW ->
                 missingSecrets.wasEdited()

@@ -23,7 +23,7 @@ import java.util.Optional;
  * plan must be written to the kit, and the run would detect a wrong passphrase only after the node has joined.
  */
 final class RecoveryPassphrasePrompt {
-    static final String PATH = "growth.passphrase";
+    static final String PATH = "add-node.passphrase";
     private final PageContext context;
     private final SecretStore secretStore;
     private final CheckRecoveryKit checkRecoveryKit;

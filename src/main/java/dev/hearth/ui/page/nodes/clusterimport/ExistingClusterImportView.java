@@ -158,7 +158,7 @@ public final class ExistingClusterImportView implements ImportMethodView {
         lines.add(new IconText(
                 complete ? Icon.OK : Icon.NOT_CHECKED,
                 complete ? "h-done" : "h-warn",
-                texts.get(complete ? "adoption.whole" : "adoption.questions")));
+                texts.get(complete ? "adoption.complete" : "adoption.questions")));
         if (result.adoption().isCreatedByHearth()) {
             lines.add(new IconText(Icon.OK, "h-done", texts.get("adoption.own")));
         }
@@ -166,7 +166,7 @@ public final class ExistingClusterImportView implements ImportMethodView {
         lines.add(new IconText(
                 Icon.UNTOUCHED,
                 "h-accent",
-                texts.get(result.adoption().unmanaged().isEmpty() ? "adoption.stays.none" : "adoption.stays")));
+                texts.get(result.adoption().unmanaged().isEmpty() ? "adoption.unmanaged.none" : "adoption.unmanaged")));
         result.adoption()
                 .unmanaged()
                 .forEach(setting -> lines.add(Labels.wrapping(setting, "h-mono", "h-small", "h-muted")));

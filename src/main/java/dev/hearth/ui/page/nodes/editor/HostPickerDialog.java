@@ -49,7 +49,7 @@ public final class HostPickerDialog {
         this.model = model;
         this.texts = texts;
         this.addButton = Buttons.withHelp(
-                Buttons.of("hosts-take", Icon.ADD, "", model::addSelected, Styles.ACCENT), texts.get("help.host"));
+                Buttons.of("hosts-add", Icon.ADD, "", model::addSelected, Styles.ACCENT), texts.get("help.host"));
     }
 
     public static ModalDialog of(HostPickerViewModel model, Texts texts) {
@@ -70,19 +70,19 @@ public final class HostPickerDialog {
         UncachedScrollPane scroll = UncachedScrollPane.of(list);
         scroll.setId("hosts-list");
         scroll.setPrefHeight(LIST_HEIGHT);
-        Button cancel = Buttons.of("hosts-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), model::close);
+        Button cancel = Buttons.of("hosts-cancel", Icon.CANCELLED, texts.get("maintenance.cancel"), model::close);
         Button scanButton = Buttons.withHelp(
-                Buttons.of("hosts-look", Icon.SEARCH, texts.get("hosts.look"), model::toggleScan),
-                texts.get("help.look"));
+                Buttons.of("hosts-scan", Icon.SEARCH, texts.get("hosts.scan"), model::toggleScan),
+                texts.get("help.scan"));
         model.scanningProperty().subscribe(active -> {
-            scanButton.setText(texts.get(active ? "hosts.look.stop" : "hosts.look"));
+            scanButton.setText(texts.get(active ? "hosts.scan.stop" : "hosts.scan"));
             scanButton.setGraphic((active ? Icon.CANCELLED : Icon.SEARCH).create());
             show(model.candidatesProperty().get());
         });
         Label waiting = Labels.singleLine("", "h-small", "h-muted");
         ObservableValue<Boolean> scanning = model.scanningProperty();
         ObservableValue<Boolean> resolving = model.resolvingProperty();
-        resolving.subscribe(adding -> waiting.setText(texts.get(adding ? "hosts.taking" : "hosts.looking")));
+        resolving.subscribe(adding -> waiting.setText(texts.get(adding ? "hosts.resolving" : "hosts.scanning")));
         waiting.visibleProperty()
                 .bind(DelayedBusyIndicator.visibility(Bindings.createBooleanBinding(
                         () -> scanning.getValue() || resolving.getValue(), scanning, resolving)));
@@ -102,7 +102,7 @@ public final class HostPickerDialog {
         model.candidatesProperty().subscribe(this::show);
         model.selectedProperty()
                 .subscribe(chosen -> addButton.setText(texts.get(
-                        chosen.isEmpty() ? "hosts.title" : chosen.size() == 1 ? "hosts.take.one" : "hosts.take",
+                        chosen.isEmpty() ? "hosts.title" : chosen.size() == 1 ? "hosts.add.one" : "hosts.add",
                         Map.of("count", String.valueOf(chosen.size())))));
         addButton
                 .disableProperty()
@@ -128,7 +128,7 @@ public final class HostPickerDialog {
         model.problem().ifPresent(problem -> rows.add(new ProblemRow(problem, texts)));
         if (!model.unsupportedConfigLines().isEmpty()) {
             rows.add(Labels.wrapping(
-                    texts.get("hosts.unjudged", Map.of("lines", String.join(", ", model.unsupportedConfigLines()))),
+                    texts.get("hosts.unsupported", Map.of("lines", String.join(", ", model.unsupportedConfigLines()))),
                     "h-small",
                     "h-muted"));
         }
@@ -136,7 +136,7 @@ public final class HostPickerDialog {
             rows.add(Labels.wrapping(texts.get("hosts.none"), "h-small", "h-muted"));
         }
         if (model.isPartialScan()) {
-            rows.add(Labels.wrapping(texts.get("look.part"), "h-small", "h-muted"));
+            rows.add(Labels.wrapping(texts.get("scan.partial"), "h-small", "h-muted"));
         }
         // Omit the hint about enabling SSH on missing machines if the user has pasted hosts, because that user already
         // knows their machines.
@@ -149,14 +149,15 @@ public final class HostPickerDialog {
     private String describeInvalidLines(List<SshHostList.InvalidLine> lines) {
         String shown = lines.stream()
                 .limit(MAX_INVALID_LINES)
-                .map(line ->
-                        texts.get("hosts.unread", Map.of("number", String.valueOf(line.number()), "line", line.text())))
+                .map(line -> texts.get(
+                        "hosts.invalid", Map.of("number", String.valueOf(line.number()), "line", line.text())))
                 .collect(Collectors.joining("\n"));
         return lines.size() <= MAX_INVALID_LINES
                 ? shown
                 : shown + "\n"
                         + texts.get(
-                                "hosts.unread.more", Map.of("count", String.valueOf(lines.size() - MAX_INVALID_LINES)));
+                                "hosts.invalid.more",
+                                Map.of("count", String.valueOf(lines.size() - MAX_INVALID_LINES)));
     }
 
     private CheckBox createCheckBox(Candidate candidate) {
@@ -165,7 +166,7 @@ public final class HostPickerDialog {
                         host.key().isEmpty() ? "" : texts.get("hosts.key", Map.of("key", host.key())),
                         host.jump().isEmpty() ? "" : texts.get("hosts.jump", Map.of("jump", host.jump())),
                         host.usesProxyCommand() ? texts.get("hosts.command") : "",
-                        candidate.alreadyNode() ? texts.get("hosts.there") : "")
+                        candidate.alreadyNode() ? texts.get("hosts.already-added") : "")
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
         CheckBox checkBox = new CheckBox(Stream.of(host.alias(), host.destination(), details)

@@ -140,7 +140,7 @@ public final class PreflightCard extends VBox {
     private Optional<Node> findControl(Finding finding) {
         return Stream.concat(
                         Stream.of("finding-" + finding.id(), "accept-" + finding.id(), "accept-all-" + finding.check()),
-                        finding.offers().stream().map(offer -> "mend-" + finding.check() + "-" + offer.id()))
+                        finding.offers().stream().map(offer -> "fix-" + finding.check() + "-" + offer.id()))
                 .map(id -> groups.lookup("#" + id.replace('/', '-').replace('.', '-')))
                 .flatMap(Stream::ofNullable)
                 .findFirst();
@@ -213,7 +213,7 @@ public final class PreflightCard extends VBox {
                     remediated == 0
                             ? texts.get("preflight.ready", Map.of("count", checkCount))
                             : texts.get(
-                                    "preflight.ready.mend",
+                                    "preflight.ready.with-fixes",
                                     Map.of("count", String.valueOf(remediated), "all", checkCount)));
         } else {
             String unresolved = texts.get(

@@ -31,12 +31,12 @@ final class CheckDetailsToggle extends Button {
     }
 
     private void updateLabel(String check, Texts texts) {
-        String action = texts.get(expanded ? "preflight.figures.hide" : "preflight.figures.show");
+        String action = texts.get(expanded ? "preflight.details.hide" : "preflight.details.show");
         setText(check.isEmpty() ? action : "");
         setGraphic((expanded ? Icon.COLLAPSE : Icon.EXPAND).create());
         setAccessibleText(
                 check.isEmpty()
                         ? action.replace("_", "")
-                        : texts.get("preflight.figures.of", Map.of("action", action.replace("_", ""), "check", check)));
+                        : texts.get("preflight.details.of", Map.of("action", action.replace("_", ""), "check", check)));
     }
 }

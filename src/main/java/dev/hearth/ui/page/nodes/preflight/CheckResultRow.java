@@ -49,7 +49,7 @@ public final class CheckResultRow extends VBox {
         header.setAlignment(Pos.TOP_LEFT);
         if (group.hasHiddenValues()) {
             Node button =
-                    new CheckDetailsToggle("figures-" + group.check().replace('.', '-'), check, texts, expanded -> {
+                    new CheckDetailsToggle("details-" + group.check().replace('.', '-'), check, texts, expanded -> {
                         detailsShown = expanded;
                         show();
                     });

@@ -20,7 +20,7 @@ enum FindingDisplayStatus {
     INFO(Icon.INFO, "h-running"),
     NOT_CHECKED(Icon.NOT_CHECKED, "h-muted"),
     ACCEPTED(Icon.CHECK, "h-muted"),
-    MENDED(Icon.WRENCH, "h-done"),
+    FIX_SELECTED(Icon.WRENCH, "h-done"),
     SHOULD_FIX(Icon.WARNING, "h-warn"),
     BLOCKING(Icon.ERROR, "h-failed");
 
@@ -34,7 +34,7 @@ enum FindingDisplayStatus {
 
     static FindingDisplayStatus of(Finding finding, PreflightDecisions decisions) {
         if (finding.isRemediationSelected(decisions)) {
-            return MENDED;
+            return FIX_SELECTED;
         }
         return switch (finding.status()) {
             case OK -> OK;

@@ -53,7 +53,7 @@ public final class NodeLinkMatrix extends VBox {
         GOOD(Icon.OK),
         FAIR(Icon.INFO),
         POOR(Icon.WARNING),
-        SHUT(Icon.ERROR),
+        BLOCKED(Icon.ERROR),
         UNKNOWN(Icon.NOT_CHECKED);
 
         private final Icon icon;
@@ -69,7 +69,7 @@ public final class NodeLinkMatrix extends VBox {
         static Quality of(NodeLink link) {
             if (!link.blockedPorts().isEmpty()
                     || link.lostPercent().filter(lost -> lost == 100).isPresent()) {
-                return SHUT;
+                return BLOCKED;
             } else if (link.rttMillis().isEmpty() && link.openPorts().isEmpty()) {
                 return UNKNOWN;
             } else if (!link.mtuOk()
@@ -172,7 +172,7 @@ public final class NodeLinkMatrix extends VBox {
         cell.getStyleClass().addAll("h-heat", "h-heat-" + quality.id());
         String description = Stream.of(
                         List.of(texts.get(
-                                "link.said",
+                                "link.description",
                                 Map.of("from", link.from(), "to", link.to(), "word", ratingLabel.getText()))),
                         latency,
                         portsAndMtu,

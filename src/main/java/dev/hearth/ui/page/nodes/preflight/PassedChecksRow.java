@@ -17,18 +17,18 @@ public final class PassedChecksRow extends VBox {
     public PassedChecksRow(List<PreflightViewModel.Group> passed, PreflightViewModel model, Texts texts) {
         Label count = Labels.wrapping(
                 texts.get(
-                        passed.size() == 1 ? "preflight.fine.one" : "preflight.fine",
+                        passed.size() == 1 ? "preflight.passed.one" : "preflight.passed",
                         Map.of("count", String.valueOf(passed.size()))),
                 "h-medium");
         VBox details = new VBox();
-        details.setId("preflight-figures");
+        details.setId("preflight-details");
         HBox.setHgrow(count, Priority.ALWAYS);
         HBox header = new HBox(
                 10,
                 Icon.OK.create("h-done"),
                 count,
                 new CheckDetailsToggle(
-                        "preflight-figures-show",
+                        "preflight-details-show",
                         "",
                         texts,
                         expanded -> details.getChildren()

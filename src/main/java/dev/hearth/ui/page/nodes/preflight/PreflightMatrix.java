@@ -164,7 +164,7 @@ public final class PreflightMatrix extends GridPane {
         Stream<String> statusTexts = column.stream()
                 .flatMap(finding -> Stream.of(
                         FindingDisplayStatus.of(finding, PreflightDecisions.NONE),
-                        finding.offers().isEmpty() ? FindingDisplayStatus.OK : FindingDisplayStatus.MENDED))
+                        finding.offers().isEmpty() ? FindingDisplayStatus.OK : FindingDisplayStatus.FIX_SELECTED))
                 .distinct()
                 .map(status -> status.text(texts));
         return TextMetrics.maxWidth(

@@ -51,9 +51,7 @@ final class RemediationOfferRows extends VBox {
         this.title = title;
         offers.forEach(offer -> rows.put(
                 offer,
-                row(
-                        offer,
-                        "mend-" + (check + "-" + offer.id()).replace('/', '-').replace('.', '-'))));
+                row(offer, "fix-" + (check + "-" + offer.id()).replace('/', '-').replace('.', '-'))));
         model.draftProperty().addListener(new WeakInvalidationListener(draftListener));
         show();
     }
@@ -72,8 +70,8 @@ final class RemediationOfferRows extends VBox {
                         Icon.SUGGEST,
                         "",
                         () -> model.selectRemediation(offer, !model.isRemediationSelected(offer))),
-                texts.get("help.mend"));
-        Label selectedLabel = Labels.singleLine(texts.get("preflight.mend.chosen"), "h-done", "h-medium");
+                texts.get("help.fix"));
+        Label selectedLabel = Labels.singleLine(texts.get("preflight.fix.chosen"), "h-done", "h-medium");
         selectedLabel.setGraphic(Icon.WRENCH.create("h-done"));
         selectedLabel.managedProperty().bind(selectedLabel.visibleProperty());
         HBox footer = new HBox(10, button, selectedLabel);
@@ -82,7 +80,7 @@ final class RemediationOfferRows extends VBox {
                 .add(new VBox(
                         4,
                         Labels.wrapping(
-                                texts.get("preflight.mend.lines", Map.of("node", offer.node())), "h-small", "h-muted"),
+                                texts.get("preflight.fix.lines", Map.of("node", offer.node())), "h-small", "h-muted"),
                         lines,
                         more,
                         footer));
@@ -92,7 +90,7 @@ final class RemediationOfferRows extends VBox {
     private void show() {
         rows.forEach((offer, row) -> {
             boolean selected = model.isRemediationSelected(offer);
-            row.button().setText(texts.get(selected ? "preflight.mend.back" : "preflight.mend"));
+            row.button().setText(texts.get(selected ? "preflight.fix.undo" : "preflight.fix"));
             row.button().setGraphic((selected ? Icon.UNDO : Icon.SUGGEST).create());
             row.button().setAccessibleText(row.button().getText() + ": " + title + ", " + offer.node());
             row.selectedLabel().setVisible(selected);
@@ -102,7 +100,7 @@ final class RemediationOfferRows extends VBox {
                             "\n", showAll ? offer.commands() : offer.commands().subList(0, COLLAPSED_LINES)));
             row.more()
                     .setText(texts.get(
-                            showAll ? "preflight.mend.less" : "preflight.mend.more",
+                            showAll ? "preflight.fix.less" : "preflight.fix.more",
                             Map.of("count", String.valueOf(offer.commands().size() - COLLAPSED_LINES))));
             row.more().setGraphic((showAll ? Icon.COLLAPSE : Icon.EXPAND).create());
             row.more().setAccessibleText(row.more().getText() + ": " + title + ", " + offer.node());

@@ -67,7 +67,7 @@ class AddNodeDialogIT {
             Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
-            Label advice = (Label) scene.lookup("#growth-quorum");
+            Label advice = (Label) scene.lookup("#add-node-quorum");
             assertEquals(
                     QuorumText.of(new Quorum(3), TEXTS), advice.getText(), "the default role causes no quorum warning");
             model.nodes().field("nodes.role").textProperty().set("server");
@@ -99,28 +99,30 @@ class AddNodeDialogIT {
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
-        fire(stage, "cluster-growth");
-        fire(stage, "growth-next");
+        fire(stage, "cluster-add-node");
+        fire(stage, "add-node-next");
         assertEquals("ssh-sudo-password", focused(stage));
         takeScreenshot(window, stage, "cluster-add-password");
         adapters.preflight = spec -> new Report(UiSamples.NOW, List.of());
         type(stage, "ssh-sudo-password");
-        fire(stage, "growth-next");
-        fire(stage, "growth-next");
+        fire(stage, "add-node-next");
+        fire(stage, "add-node-next");
         assertEquals(
-                "growth-passphrase", focused(stage), "the sudo password shared by all nodes has already been entered");
+                "add-node-passphrase",
+                focused(stage),
+                "the sudo password shared by all nodes has already been entered");
         adapters.accessProblem = Optional.empty();
-        type(stage, "growth-passphrase");
-        assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
-        fire(stage, "growth-next");
-        assertEquals("_Add node", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
-        fire(stage, "growth-back");
+        type(stage, "add-node-passphrase");
+        assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#add-node-next")).getText()));
+        fire(stage, "add-node-next");
+        assertEquals("_Add node", Fx.get(() -> ((Labeled) stage.getScene().lookup("#add-node-next")).getText()));
+        fire(stage, "add-node-back");
         adapters.accessProblem = Optional.of(Problem.blocking(
                 ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
-        fire(stage, "growth-next");
+        fire(stage, "add-node-next");
         assertEquals("git-token", focused(stage));
         assertFalse(
-                Fx.get(() -> stage.getScene().lookup("#growth-next").isDisabled()),
+                Fx.get(() -> stage.getScene().lookup("#add-node-next").isDisabled()),
                 "the node can join without access to the repository");
         takeScreenshot(window, stage, "cluster-add-later");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
@@ -143,15 +145,15 @@ class AddNodeDialogIT {
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
-        fire(stage, "cluster-growth");
+        fire(stage, "cluster-add-node");
         adapters.accessProblem = Optional.of(Problem.blocking(
                 ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
-        fire(stage, "growth-next");
-        fire(stage, "growth-next");
+        fire(stage, "add-node-next");
+        fire(stage, "add-node-next");
         adapters.accessProblem = refused
                 ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1")))
                 : Optional.empty();
-        fire(stage, "growth-next");
+        fire(stage, "add-node-next");
         assertEquals(
                 PageId.RUN,
                 Fx.get(() -> window.session.wizard().currentProperty().get()));
@@ -212,14 +214,14 @@ class AddNodeDialogIT {
             Scene scene = stage.getScene();
             model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
             background.clear();
-            Button next = (Button) scene.lookup("#growth-next");
+            Button next = (Button) scene.lookup("#add-node-next");
             next.requestFocus();
             next.fire();
-            assertEquals("growth-back", scene.getFocusOwner().getId());
+            assertEquals("add-node-back", scene.getFocusOwner().getId());
             while (!background.isEmpty()) {
                 background.remove().run();
             }
-            assertEquals("growth-next", scene.getFocusOwner().getId());
+            assertEquals("add-node-next", scene.getFocusOwner().getId());
             stage.close();
         });
     }

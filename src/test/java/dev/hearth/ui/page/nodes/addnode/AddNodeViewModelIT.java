@@ -169,7 +169,7 @@ class AddNodeViewModelIT {
         assertEquals(3, draft.get().nodes().size(), "the draft is unchanged until the run starts");
         fxThread.run(model::next);
         assertEquals(
-                List.of(OperationType.GROWTH),
+                List.of(OperationType.ADD_NODE),
                 started.stream().map(PreparedPlan::operation).toList());
         fxThread.run(clusterNodes.history()::undo);
         assertEquals(
@@ -211,7 +211,7 @@ class AddNodeViewModelIT {
         type("nodes.name", "Node 4");
         type("nodes.host", "192.168.5.200");
         fxThread.run(model::next);
-        assertEquals(Step.WHERE, step());
+        assertEquals(Step.CONNECTION, step());
         assertTrue(fxThread.get(() ->
                         model.nodes().field("nodes.name").problemProperty().get())
                 .isPresent());
@@ -228,7 +228,7 @@ class AddNodeViewModelIT {
         type("nodes.role", "agent");
         runChecks();
         fxThread.run(model::back);
-        assertEquals(Step.WHERE, step());
+        assertEquals(Step.CONNECTION, step());
         assertEquals(
                 "agent",
                 fxThread.get(

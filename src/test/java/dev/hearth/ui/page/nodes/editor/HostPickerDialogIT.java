@@ -48,15 +48,15 @@ class HostPickerDialogIT {
             window.session.wizard().next();
             window.session.nodes().hostPicker().open("");
         });
-        assertEquals(0, countLabels(stage, "look.part"));
+        assertEquals(0, countLabels(stage, "scan.partial"));
         assertEquals(1, countLabels(stage, "hosts.missing"), "the hint about enabling SSH on the machine is shown");
         assertEquals(
                 "Add nodes",
-                Fx.get(() -> ((Labeled) stage.getScene().lookup("#hosts-take")).getText()),
+                Fx.get(() -> ((Labeled) stage.getScene().lookup("#hosts-add")).getText()),
                 "the button shows no count while nothing is selected");
-        Fx.run(() -> ((ButtonBase) stage.getScene().lookup("#hosts-look")).fire());
+        Fx.run(() -> ((ButtonBase) stage.getScene().lookup("#hosts-scan")).fire());
         Screenshots.settle(stage);
-        assertEquals(1, countLabels(stage, "look.part"));
+        assertEquals(1, countLabels(stage, "scan.partial"));
         assertEquals(
                 1, countLabels(stage, "hosts.missing"), "the hint stays, because the scan may have missed a machine");
         // Move the focus out of the text area, because its caret blinks.

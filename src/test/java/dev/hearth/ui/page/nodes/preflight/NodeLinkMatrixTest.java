@@ -18,8 +18,8 @@ class NodeLinkMatrixTest {
         "12, 0, true, 6443/tcp, '', POOR",
         "0.4, 33, true, 6443/tcp, '', POOR",
         "0.4, 0, false, 6443/tcp, '', POOR",
-        "0.4, 0, true, 10250/tcp, 6443/tcp, SHUT",
-        ", 100, true, '', '', SHUT",
+        "0.4, 0, true, 10250/tcp, 6443/tcp, BLOCKED",
+        ", 100, true, '', '', BLOCKED",
         ", , true, 6443/tcp, '', GOOD",
         ", , true, '', '', UNKNOWN",
     })

@@ -49,36 +49,36 @@ class RemediationOfferRowsIT {
         });
         Screenshots.settle(stage);
         assertEquals(
-                LINE, Fx.get(() -> ((Label) stage.getScene().lookup("#mend-old-vip-node2-old-vip-lines")).getText()));
+                LINE, Fx.get(() -> ((Label) stage.getScene().lookup("#fix-old-vip-node2-old-vip-lines")).getText()));
         assertEquals(
                 PageId.NODES,
                 Fx.get(() -> window.session.wizard().currentProperty().get()));
         assertTrue(isBlocked(window));
 
-        fire(stage, "mend-ip-vip-free-node2-old-vip");
-        fire(stage, "mend-net-fw-node2-net-fw");
+        fire(stage, "fix-ip-vip-free-node2-old-vip");
+        fire(stage, "fix-net-fw-node2-net-fw");
         Screenshots.settle(stage);
         Fx.run(() -> window.session.view().requestFocus());
         assertEquals(
                 3,
-                Fx.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines"))
+                Fx.get(() -> ((Label) stage.getScene().lookup("#fix-net-fw-node2-net-fw-lines"))
                         .getText()
                         .lines()
                         .count()));
-        Screenshots.takeInBothThemes(stage, "nodes-mend", window.session.view()::show);
-        fire(stage, "mend-net-fw-node2-net-fw-more");
+        Screenshots.takeInBothThemes(stage, "nodes-fix", window.session.view()::show);
+        fire(stage, "fix-net-fw-node2-net-fw-more");
         Screenshots.settle(stage);
         Fx.run(() -> ((ScrollPane) stage.getScene().lookup("#preflight-scroll")).setVvalue(1));
-        Screenshots.takeInBothThemes(stage, "nodes-mend-rules", window.session.view()::show);
+        Screenshots.takeInBothThemes(stage, "nodes-fix-rules", window.session.view()::show);
         assertEquals(
                 5,
-                Fx.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines"))
+                Fx.get(() -> ((Label) stage.getScene().lookup("#fix-net-fw-node2-net-fw-lines"))
                         .getText()
                         .lines()
                         .count()));
         assertEquals(Set.of("node2/old.vip", "node2/net.fw"), selectedRemediations(window));
         assertTrue(
-                Fx.get(() -> ((ButtonBase) stage.getScene().lookup("#mend-old-vip-node2-old-vip"))
+                Fx.get(() -> ((ButtonBase) stage.getScene().lookup("#fix-old-vip-node2-old-vip"))
                         .getText()
                         .startsWith("Undo")),
                 "both buttons for this remediation show it as selected");
@@ -90,7 +90,7 @@ class RemediationOfferRowsIT {
         assertEquals(
                 0, countFixInstructions(stage), "no manual instructions are shown for findings that Hearth will fix");
 
-        fire(stage, "mend-old-vip-node2-old-vip");
+        fire(stage, "fix-old-vip-node2-old-vip");
         assertEquals(Set.of("node2/net.fw"), selectedRemediations(window));
         assertTrue(isBlocked(window));
         assertEquals(List.of("node2: Must fix", "Cluster: Must fix", "node2: Hearth will fix it"), chips(stage));
@@ -115,7 +115,7 @@ class RemediationOfferRowsIT {
                 Fx.get(() -> stage.getScene().lookup("#accept-node2-net-fw")),
                 "only one finding is expanded at a time");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
-        fire(stage, "mend-old-vip-node2-old-vip");
+        fire(stage, "fix-old-vip-node2-old-vip");
         assertEquals("Hearth will fix it", buttonText(stage, "finding-node2-old-vip"));
         assertEquals("Hearth will fix it", buttonText(stage, "finding-cluster-ip-vip-free"));
         assertTrue(!isBlocked(window));

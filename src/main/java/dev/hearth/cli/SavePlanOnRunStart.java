@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * <p>The previous plan is restored if the run fails or is cancelled before doing anything but downloads.
  */
-final class StoredPlanUpdate implements Consumer<JournalEntry> {
+final class SavePlanOnRunStart implements Consumer<JournalEntry> {
     private final ClusterStore store;
     private final ClusterDraft plan;
     private final Undo undo;
@@ -31,7 +31,7 @@ final class StoredPlanUpdate implements Consumer<JournalEntry> {
         void run() throws ProblemException;
     }
 
-    StoredPlanUpdate(ClusterStore store, ClusterDraft plan) {
+    SavePlanOnRunStart(ClusterStore store, ClusterDraft plan) {
         this(store, plan, Optional.empty(), () -> {});
     }
 
@@ -40,7 +40,7 @@ final class StoredPlanUpdate implements Consumer<JournalEntry> {
      *
      * @param previous the cluster's previous plan, used if none is stored
      */
-    StoredPlanUpdate(ClusterStore store, ClusterDraft plan, Optional<ClusterDraft> previous, Undo undo) {
+    SavePlanOnRunStart(ClusterStore store, ClusterDraft plan, Optional<ClusterDraft> previous, Undo undo) {
         this.store = store;
         this.plan = plan;
         this.previous = previous;

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StoredPlanUpdateTest {
+class SavePlanOnRunStartTest {
     /** After Ctrl-C, only the run's event listeners are still called. */
     @ParameterizedTest
     @CsvSource({
@@ -33,7 +33,7 @@ class StoredPlanUpdateTest {
         ClusterDraft before = UiSamples.draft();
         ClusterDraft changed = before.withNodes(before.nodes().subList(0, 1));
         store.save(before);
-        StoredPlanUpdate update = new StoredPlanUpdate(store, changed);
+        SavePlanOnRunStart update = new SavePlanOnRunStart(store, changed);
         update.begin();
         update.accept(new JournalEntry(
                 1,

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A repository on a Git server, with a local bare clone as a cache. */
-final class ServerGitRemote implements GitRemote {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerGitRemote.class);
+final class NetworkGitRemote implements GitRemote {
+    private static final Logger LOG = LoggerFactory.getLogger(NetworkGitRemote.class);
     private static final int TIMEOUT_SECONDS = 30;
     /**
      * The codes that {@link GitErrorMapper} assigns when no server message explains an exception. Such a failure may be
@@ -52,7 +52,7 @@ final class ServerGitRemote implements GitRemote {
     /** Whether the server's refs are being listed. A failure at that point is not caused by the local clone. */
     private boolean listingRefs;
 
-    ServerGitRemote(String url, GitAuthentication authentication, Path cacheFolder) {
+    NetworkGitRemote(String url, GitAuthentication authentication, Path cacheFolder) {
         this.url = url;
         this.authentication = authentication;
         this.cacheFolder = cacheFolder;

@@ -12,11 +12,11 @@ import java.util.List;
  * Determines whether a cluster once had fewer than three nodes. This decides whether to suggest more Argo CD replicas:
  * users who started with three nodes were already asked during the build.
  */
-final class ClusterGrowthHistory {
+final class PastClusterSize {
     private static final List<StepId> BUILD_STEPS =
             List.of(StepId.of(WellKnownStepIds.VIP), StepId.of(WellKnownStepIds.VERIFY));
 
-    private ClusterGrowthHistory() {}
+    private PastClusterSize() {}
 
     /**
      * Returns whether an earlier build had fewer than three nodes.

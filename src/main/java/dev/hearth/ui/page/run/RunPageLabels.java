@@ -7,15 +7,15 @@ import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
 
 /** Selects the texts and the next page of a run according to its operation. */
-final class RunOperationTexts {
-    private RunOperationTexts() {}
+final class RunPageLabels {
+    private RunPageLabels() {}
 
     /**
      * Returns the headline for an operation in a phase. Operations have their own headlines for the running and
      * succeeded phases, and share generic ones for the other phases.
      */
     static String headline(OperationType operation, RunPhase phase, Texts texts) {
-        String specificKey = "run.errand." + operation.id() + "." + phase.id();
+        String specificKey = "run.operation." + operation.id() + "." + phase.id();
         return texts.get(texts.has(specificKey) ? specificKey : "run.phase." + phase.id());
     }
 
@@ -24,7 +24,7 @@ final class RunOperationTexts {
         if (phase == RunPhase.READY) {
             return texts.get(
                     operation == OperationType.BUILD
-                            ? "run.show-proof"
+                            ? "run.show-summary"
                             : operation == OperationType.UNINSTALL ? "run.to-start" : "run.to-cluster");
         }
         return phase.isStopped() && operation != OperationType.BUILD ? texts.get("run.to-cluster") : PageModel.HIDDEN;

@@ -4,8 +4,8 @@ package dev.hearth.ui.dryrun;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
-import dev.hearth.domain.message.StepEvidence;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.StepId;
 import java.util.Map;
 import java.util.Optional;
@@ -18,11 +18,11 @@ import java.util.Optional;
  *     was not interrupted
  * @param lastDryRun the result of the last complete dry run
  */
-public record ResumedBuildCheck(Map<StepId, StepEvidence> satisfiedBefore, Optional<DryRunResult> lastDryRun) {
-    public static final ResumedBuildCheck NONE = new ResumedBuildCheck(Map.of(), Optional.empty());
+public record InterruptedBuild(Map<StepId, StepObservation> satisfiedBefore, Optional<DryRunResult> lastDryRun) {
+    public static final InterruptedBuild NONE = new InterruptedBuild(Map.of(), Optional.empty());
 
-    public ResumedBuildCheck withDryRun(Optional<DryRunResult> dryRun) {
-        return new ResumedBuildCheck(satisfiedBefore, dryRun);
+    public InterruptedBuild withDryRun(Optional<DryRunResult> dryRun) {
+        return new InterruptedBuild(satisfiedBefore, dryRun);
     }
 
     public boolean usesSameMachines(ClusterSpec spec) {
@@ -41,7 +41,7 @@ public record ResumedBuildCheck(Map<StepId, StepEvidence> satisfiedBefore, Optio
                         DryRunResult.isInstallStarted(result.satisfied().keySet(), node.name()))
                 .isPresent();
         boolean sameDestination = satisfiedBefore
-                .getOrDefault(connectStep, StepEvidence.NONE)
+                .getOrDefault(connectStep, StepObservation.NONE)
                 .facts()
                 .contains(new StepFact.SshConnection(node.access().destination()));
         boolean wiped = connected && !started && DryRunResult.isInstallStarted(satisfiedBefore.keySet(), node.name());

@@ -9,9 +9,10 @@ import java.util.function.Predicate;
  *
  * @param matcher tests whether the actual output is equivalent to the prediction for the steps that use it
  */
-public record PredictedOutput(OutputKey<?> key, Object value, Predicate<Object> matcher) {
-    public static <T> PredictedOutput of(OutputKey<T> key, T value, Predicate<T> matcher) {
-        return new PredictedOutput(key, value, actual -> matcher.test(key.type().cast(actual)));
+public record ExpectedStepOutput(OutputKey<?> key, Object value, Predicate<Object> matcher) {
+    public static <T> ExpectedStepOutput of(OutputKey<T> key, T value, Predicate<T> matcher) {
+        return new ExpectedStepOutput(
+                key, value, actual -> matcher.test(key.type().cast(actual)));
     }
 
     /** Returns whether the actual output is available and matches the prediction. */

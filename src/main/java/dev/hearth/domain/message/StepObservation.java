@@ -10,16 +10,16 @@ import java.util.Optional;
  * @param message the observation as text for the user
  * @param facts the observed values that other code needs, in typed form
  */
-public record StepEvidence(LocalizableMessage message, List<StepFact> facts) {
+public record StepObservation(LocalizableMessage message, List<StepFact> facts) {
     /** The evidence of a step that has not finished. */
-    public static final StepEvidence NONE = of(LocalizableMessage.EMPTY);
+    public static final StepObservation NONE = of(LocalizableMessage.EMPTY);
 
-    public StepEvidence {
+    public StepObservation {
         facts = List.copyOf(facts);
     }
 
-    public static StepEvidence of(LocalizableMessage message, StepFact... facts) {
-        return new StepEvidence(message, List.of(facts));
+    public static StepObservation of(LocalizableMessage message, StepFact... facts) {
+        return new StepObservation(message, List.of(facts));
     }
 
     /** Returns the first fact of a type. */
