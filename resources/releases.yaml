@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # The only place that defines versions, download URLs and checksums. These versions are installed together: 1.36 is the
 # newest Kubernetes minor version that cert-manager 1.21 and Argo CD 3.5 are tested with.
-# Each key after kube-vip is the id of a component. Add sha256 to a file only if it was computed from the real download.
+# Each key after kube-vip, except example-app, is the id of a component.
+# Add sha256 to a file only if it was computed from the real download.
 schema: 1
 k3s:
   version: "v1.36.5+k3s1"
@@ -36,3 +37,7 @@ argo-cd:
   version: "v3.5.5"
   manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml"}
   ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml"}
+# The optional example app, an HAProxy that serves one page. It is not a component, and upgrades leave it alone.
+example-app:
+  version: "2.6.12"
+  image: "public.ecr.aws/docker/library/haproxy:2.6.12"

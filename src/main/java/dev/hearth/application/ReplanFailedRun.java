@@ -15,13 +15,19 @@ public final class ReplanFailedRun {
     private final RepairCluster repair;
     private final RotateSealingKey rotateKey;
     private final UpgradeCluster upgrade;
+    private final DeployExampleApp exampleApp;
 
     public ReplanFailedRun(
-            BuildCluster build, RepairCluster repair, RotateSealingKey rotateKey, UpgradeCluster upgrade) {
+            BuildCluster build,
+            RepairCluster repair,
+            RotateSealingKey rotateKey,
+            UpgradeCluster upgrade,
+            DeployExampleApp exampleApp) {
         this.build = build;
         this.repair = repair;
         this.rotateKey = rotateKey;
         this.upgrade = upgrade;
+        this.exampleApp = exampleApp;
     }
 
     public PreparedPlan plan(OperationType operation, ClusterSpec spec) throws ProblemException, InterruptedException {
@@ -29,6 +35,8 @@ public final class ReplanFailedRun {
             case REPAIR -> repair.plan(spec);
             case SEALING_KEY -> rotateKey.plan(spec);
             case UPGRADE -> upgrade.plan(spec);
+            case EXAMPLE_APP -> exampleApp.plan(spec);
+            case EXAMPLE_APP_REMOVAL -> exampleApp.planRemoval(spec);
             default -> build.plan(spec).withOperation(operation);
         };
     }

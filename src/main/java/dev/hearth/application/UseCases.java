@@ -55,6 +55,14 @@ public class UseCases {
         return new RotateSealingKey(ports);
     }
 
+    public SealSecret sealSecret() {
+        return new SealSecret(ports);
+    }
+
+    public DeployExampleApp deployExampleApp() {
+        return new DeployExampleApp(ports);
+    }
+
     public UpgradeCluster upgradeCluster() {
         return new UpgradeCluster(ports);
     }
@@ -88,7 +96,8 @@ public class UseCases {
     }
 
     public ReplanFailedRun replanOperation() {
-        return new ReplanFailedRun(buildCluster(), repairCluster(), rotateSealingKey(), upgradeCluster());
+        return new ReplanFailedRun(
+                buildCluster(), repairCluster(), rotateSealingKey(), upgradeCluster(), deployExampleApp());
     }
 
     public RunPreparedPlan runPlan() {

@@ -60,6 +60,8 @@ final class CommandDispatcher {
                         useCases.upgradeCluster(),
                         useCases.accessCluster());
             case AdoptCommand command -> command.run(plans, terminal, useCases.importCluster());
+            case SealCommand command -> command.run(plans, terminal, useCases.sealSecret());
+            case ExampleAppCommand command -> command.run(plans, runner, terminal, useCases.deployExampleApp());
             case ExportCommand command -> command.run(plans, terminal, useCases.exportScript());
             case AddNodeCommand command ->
                 command.run(

@@ -39,6 +39,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             StatusCommand.class,
             AddNodeCommand.class,
             RemoveNodeCommand.class,
+            ExampleAppCommand.class,
+            SealCommand.class,
             RepairCommand.class,
             UpgradeCommand.class,
             SnapshotCommand.class,

@@ -42,6 +42,8 @@ final class PlanRunner {
             ProblemCode.REMOVAL_DELETES_VOLUMES,
             ProblemCode.REMOVAL_LOSES_VOLUMES,
             ProblemCode.NODES_OUTSIDE_PLAN,
+            ProblemCode.ROOT_APPLICATION_NOT_SYNCING,
+            ProblemCode.EXAMPLE_APP_EXTENDED,
             ProblemCode.ADOPTED_UNSAID,
             ProblemCode.CLUSTER_NOT_BEGUN);
 

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 /** Runs Hearth as a user would: as a separate process on the lab's workstation, with its own XDG directories. */
 final class HearthCli {
     private static final Set<String> ACCEPTS_NEW_HOST_KEYS = Set.of("apply", "plan", "add-node", "repair", "adopt");
-    private static final Set<String> WITHOUT_JSON = Set.of("export", "adopt");
+    private static final Set<String> WITHOUT_JSON = Set.of("export", "adopt", "seal");
+    private static final Set<String> WITHOUT_SECRETS = Set.of("export", "seal");
 
     private final Path directory;
     private final PlanFile plan;
@@ -32,15 +33,20 @@ final class HearthCli {
 
     /** Uses the classes under test, or the installed program that {@code -Dhearth.program=FILE} names. */
     static HearthCli in(Path directory) throws IOException {
-        String installed = System.getProperty("hearth.program");
-        List<String> program = installed != null
-                ? List.of(Path.of(installed).toAbsolutePath().toString())
-                : java(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
-        HearthCli hearth = new HearthCli(directory, new PlanFile(directory.resolve("home.hearth.yaml")), program);
+        HearthCli hearth = reopen(directory);
         Files.createFile(
                 hearth.secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         hearth.addSecret("sudo-password", Lab.SUDO_PASSWORD);
         return hearth;
+    }
+
+    /** Like {@link #in}, for a directory that already has {@code home.hearth.yaml} and {@code secrets.yaml}. */
+    static HearthCli reopen(Path directory) {
+        String installed = System.getProperty("hearth.program");
+        List<String> program = installed != null
+                ? List.of(Path.of(installed).toAbsolutePath().toString())
+                : java(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
+        return new HearthCli(directory, new PlanFile(directory.resolve("home.hearth.yaml")), program);
     }
 
     /** Compiles an earlier commit and returns a CLI that runs it with the same plan file, secrets and directories. */
@@ -91,8 +97,7 @@ final class HearthCli {
         List<String> arguments = new ArrayList<>(program);
         arguments.addAll(List.of(command.split(" ")));
         arguments.add(plan.path().toString());
-        // The export command contacts no node, so it needs no secrets.
-        if (!command.equals("export")) {
+        if (!WITHOUT_SECRETS.contains(command)) {
             arguments.addAll(List.of("--secrets", secrets.toString()));
         }
         if (!WITHOUT_JSON.contains(command)) {

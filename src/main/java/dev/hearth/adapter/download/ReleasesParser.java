@@ -19,11 +19,13 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
 import dev.hearth.support.TextFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,8 @@ final class ReleasesParser {
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build()
             .readerFor(ReleasesYaml.class);
+
+    private static final String EXAMPLE_APP = "example-app";
 
     private final String source;
     private final ReleaseUrlResolver urlResolver;
@@ -124,10 +128,25 @@ final class ReleasesParser {
                 file.components().entrySet()) {
             addComponent(others, entry.getKey(), entry.getValue());
         }
+        others.remove(EXAMPLE_APP);
         return new Releases(
                 toK3s(file.k3s()),
                 new Releases.KubeVip(file.kubeVip().version(), file.kubeVip().image()),
-                others);
+                others,
+                findExampleAppImage(file).or(ReleasesParser::builtInExampleAppImage));
+    }
+
+    private static Optional<String> findExampleAppImage(ReleasesYaml file) {
+        return Optional.ofNullable(file.components().get(EXAMPLE_APP)).map(ReleasesYaml.Component::image);
+    }
+
+    /** Returns the image for a file that predates the example app, such as the one saved with an older cluster. */
+    private static Optional<String> builtInExampleAppImage() {
+        try {
+            return findExampleAppImage(YAML.readValue(ReleasesLoader.builtInBytes()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Releases.K3s toK3s(ReleasesYaml.K3s k3s) throws URISyntaxException {

@@ -17,6 +17,8 @@ public enum OperationType {
     KIT_CHECK,
     /** A repair that also rotates the Sealed Secrets key. */
     SEALING_KEY,
+    EXAMPLE_APP,
+    EXAMPLE_APP_REMOVAL,
     SNAPSHOT,
     RESTORE,
     UPGRADE;

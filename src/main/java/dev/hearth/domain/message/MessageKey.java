@@ -197,6 +197,8 @@ public enum MessageKey {
     COMMITTED("commit", "branch"),
     COMMIT_SYNCED("commit"),
     SYNC_NOT_TESTED,
+    EXAMPLE_PRESENT("name"),
+    EXAMPLE_REMOVED("name"),
 
     // Node removal
     NO_LOCAL_VOLUMES("node"),

@@ -566,6 +566,21 @@ public enum ProblemCode {
     SEALING_KEY_UNREADABLE,
     /** Arguments: {@code name} (of the cluster). */
     SEALING_KEY_UNPLANNED,
+    /** Arguments: {@code selector} (the label of active keys). */
+    SEALING_CERTIFICATE_MISSING,
+    /** Arguments: {@code source} (a path or stdin). */
+    SECRET_MANIFEST_UNREADABLE,
+    /** Arguments: {@code field}, {@code expected} (a value, type or pattern). */
+    SECRET_MANIFEST_INVALID,
+    /** No arguments. */
+    SECRET_MANIFEST_SYNTAX,
+    SECRET_MANIFEST_EMPTY,
+    /** Arguments: {@code name} (of the cluster). */
+    EXAMPLE_APP_NEEDS_GIT,
+    /** Arguments: {@code found} (the user's files and volume claims), {@code namespace}. */
+    EXAMPLE_APP_EXTENDED,
+    /** Arguments: {@code url}, {@code branch}. */
+    ROOT_APPLICATION_NOT_SYNCING,
     /** Arguments: {@code path} (of the recovery kit), {@code name} (of the passphrase in the secrets file). */
     KIT_PASSPHRASE_MISSING,
     /** Arguments: {@code path} (of the recovery kit). */

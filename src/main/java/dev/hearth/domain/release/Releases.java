@@ -16,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  * The set of component versions that are installed together (resources/releases.yaml).
  *
  * @param components all other components, by their name in releases.yaml
+ * @param exampleAppImage the image of the example app, which is not a component and is never upgraded
  */
-public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> components) {
+public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> components, Optional<String> exampleAppImage) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     public Releases {
         components = Map.copyOf(components);
+    }
+
+    /** Creates a set without the example app. */
+    public Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> components) {
+        this(k3s, kubeVip, components, Optional.empty());
     }
 
     /** Returns whether there is an entry for the named platform component. */

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The status of an Application, as reported by Argo CD's controller. */
-record ApplicationStatus(LiveObject application) {
+public record ApplicationStatus(LiveObject application) {
     private static final String SYNCED = "Synced";
     private static final Set<String> CONTAINER_KINDS =
             Set.of("Namespace", "CustomResourceDefinition", "PersistentVolumeClaim");
@@ -23,7 +23,7 @@ record ApplicationStatus(LiveObject application) {
     }
 
     /** Returns whether the Application syncs from this repository URL and branch. */
-    boolean syncsFrom(String url, String branch) {
+    public boolean syncsFrom(String url, String branch) {
         return application.text("spec", "source", "repoURL").filter(url::equals).isPresent()
                 && application
                         .text("spec", "source", "targetRevision")
@@ -60,7 +60,7 @@ record ApplicationStatus(LiveObject application) {
         return application.text("status", "health", "status").orElse("Unknown");
     }
 
-    String revision() {
+    public String revision() {
         return application.text("status", "sync", "revision").orElse("");
     }
 
@@ -83,7 +83,7 @@ record ApplicationStatus(LiveObject application) {
     }
 
     /** Returns the error, such as a ComparisonError or SyncError, that keeps the Application from being Synced. */
-    Optional<Problem> findSyncFailure() {
+    public Optional<Problem> findSyncFailure() {
         if (application.text("status", "sync", "status").filter(SYNCED::equals).isPresent()) {
             return Optional.empty();
         }
@@ -105,7 +105,7 @@ record ApplicationStatus(LiveObject application) {
     }
 
     /** Returns a short description of sync and health status. */
-    String summary() {
+    public String summary() {
         return name() + " " + application.text("status", "sync", "status").orElse("Unknown") + "/" + health()
                 + findError()
                         .map(message -> ": " + message)

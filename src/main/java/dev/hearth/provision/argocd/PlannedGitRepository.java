@@ -12,19 +12,19 @@ import java.nio.file.Path;
  *
  * @param folder the local cluster folder
  */
-record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path folder) {
+public record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path folder) {
     private static final String FOLDER_BRANCH = "main";
 
-    GitRemote open() throws ProblemException {
+    public GitRemote open() throws ProblemException {
         return git.open(target, folder);
     }
 
     /** Returns whether the cluster can read the repository, so that Argo CD can sync from it. */
-    boolean isReadableByCluster() {
+    public boolean isReadableByCluster() {
         return target instanceof GitTarget.Ssh || target instanceof GitTarget.Https;
     }
 
-    String url() {
+    public String url() {
         return switch (target) {
             case GitTarget.Ssh ssh -> ssh.url();
             case GitTarget.Https https -> https.url();
@@ -33,7 +33,7 @@ record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path folder)
         };
     }
 
-    String branch() {
+    public String branch() {
         return switch (target) {
             case GitTarget.Ssh ssh -> ssh.branch();
             case GitTarget.Https https -> https.branch();

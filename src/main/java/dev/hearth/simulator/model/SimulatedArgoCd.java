@@ -6,6 +6,7 @@ import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.CustomResources;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
@@ -73,11 +74,24 @@ final class SimulatedArgoCd {
                 .filter(head -> !stateKey(head)
                         .equals(syncedStates.get(application.ref().name())))
                 .ifPresent(head -> {
+                    createNamespace(application, now);
                     withTrackingIds(application, head).stream()
                             .filter(file -> !isSynced(file))
                             .forEach(file -> cluster.objectStore().forceApply(file, FIELD_MANAGER, now));
                     syncedStates.put(application.ref().name(), stateKey(head));
                 });
+    }
+
+    private void createNamespace(LiveObject application, Instant now) {
+        if (application.stringList("spec", "syncPolicy", "syncOptions").contains("CreateNamespace=true")) {
+            application
+                    .text("spec", "destination", "namespace")
+                    .ifPresent(name -> cluster.objectStore()
+                            .patch(
+                                    YamlDocuments.toManifest(CustomResources.orderedMap(
+                                            "apiVersion", "v1", "kind", "Namespace", "metadata", Map.of("name", name))),
+                                    now));
+        }
     }
 
     /**

@@ -100,6 +100,11 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
             } else if (SimulatedPodScheduler.isPod(ref.apiVersion(), ref.kind())) {
                 cluster.pods().delete(ref, now);
             } else {
+                if (ref.kind().equals("Namespace")) {
+                    List.copyOf(cluster.objects().keySet()).stream()
+                            .filter(contained -> contained.namespace().equals(ref.name()))
+                            .forEach(cluster.objectStore()::delete);
+                }
                 cluster.objectStore().delete(ref);
             }
             return ref;

@@ -17,6 +17,7 @@ import dev.hearth.ui.page.cluster.MaintenanceUseCases;
 import dev.hearth.ui.page.cluster.MaintenanceViewModel;
 import dev.hearth.ui.page.cluster.ReplicaSuggestionsViewModel;
 import dev.hearth.ui.page.cluster.RunHistoryViewModel;
+import dev.hearth.ui.page.cluster.SealSecretViewModel;
 import dev.hearth.ui.page.git.GitViewModel;
 import dev.hearth.ui.page.network.NetworkViewModel;
 import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel;
@@ -149,6 +150,7 @@ public final class ViewModelFactory {
                         useCases.removeNode(),
                         useCases.uninstallCluster(),
                         useCases.testFailover(),
+                        useCases.deployExampleApp(),
                         useCases.manageSnapshots(),
                         useCases.checkRecoveryKit()),
                 adapters.secrets());
@@ -164,6 +166,7 @@ public final class ViewModelFactory {
                 maintenance,
                 replicas,
                 new AccessViewModel(context, useCases.accessCluster(), adapters.kubeconfigs()),
+                new SealSecretViewModel(context, useCases.sealSecret()),
                 new RunHistoryViewModel(context, useCases.runPlan()),
                 changedHostKey(context));
     }

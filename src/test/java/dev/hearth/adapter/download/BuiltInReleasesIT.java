@@ -10,9 +10,12 @@ import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,20 @@ class BuiltInReleasesIT {
         assertTrue(
                 releases.kubeVip().image().endsWith(":" + releases.kubeVip().version()),
                 releases.kubeVip().image());
+    }
+
+    @Test
+    void usesBuiltInExampleAppIfFileLacksItAndOffersNoUpgradeForIt(@TempDir Path folder) throws Exception {
+        String builtIn = new String(ReleasesLoader.builtInBytes(), StandardCharsets.UTF_8);
+        Path older = Files.writeString(
+                folder.resolve("releases.yaml"), builtIn.substring(0, builtIn.indexOf("\nexample-app:")));
+        Releases current = read(DownloadSources.upstream());
+        Releases stored = read(new DownloadSources(null, older.toString(), new TreeMap<>()));
+
+        assertEquals(
+                current.exampleAppImage().orElseThrow(),
+                stored.exampleAppImage().orElseThrow());
+        assertEquals(Map.of(), stored.findNewerIn(current));
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class ClusterPage implements WizardPage {
     private final VBox sidebar = new VBox();
     private final OverviewSection overview;
     private final SectionCards cards;
+    private final AppsSection apps;
     private final ObjectProperty<DashboardSection> section = new SimpleObjectProperty<>(DashboardSection.OVERVIEW);
     private @Nullable HistorySection history;
 
@@ -66,6 +67,7 @@ public final class ClusterPage implements WizardPage {
         this.header = new ClusterHeader(maintenance, models.keys(), navigation.toField());
         this.overview = new OverviewSection(model, models.replicas());
         this.cards = new SectionCards(models, desktop, navigation);
+        this.apps = new AppsSection(maintenance, models.sealing(), desktop);
         root.setId("page-cluster");
         root.getStyleClass().add("h-page");
         sidebar.setId("dashboard-sections");
@@ -127,12 +129,14 @@ public final class ClusterPage implements WizardPage {
 
     private void showSection() {
         models.access().hide();
+        apps.hide();
         root.setCenter(
                 switch (section.get()) {
                     case OVERVIEW -> overview;
                     case NODES -> column(cards.nodes());
                     case NETWORK -> column(cards::network);
                     case ACCESS -> column(cards::access);
+                    case APPS -> column(apps::cards);
                     case BACKUPS -> column(cards::backups);
                     case HISTORY -> loadHistory();
                     case SETTINGS -> column(cards.settings());

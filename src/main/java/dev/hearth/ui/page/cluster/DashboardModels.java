@@ -13,5 +13,6 @@ public record DashboardModels(
         MaintenanceViewModel maintenance,
         ReplicaSuggestionsViewModel replicas,
         AccessViewModel access,
+        SealSecretViewModel sealing,
         RunHistoryViewModel history,
         ChangedHostKeyAction keys) {}

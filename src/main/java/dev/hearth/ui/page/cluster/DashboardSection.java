@@ -10,6 +10,7 @@ enum DashboardSection {
     NODES(Icon.NODES),
     NETWORK(Icon.NETWORK),
     ACCESS(Icon.KEY),
+    APPS(Icon.GIT),
     BACKUPS(Icon.RECOVERY_KIT),
     HISTORY(Icon.STALE),
     SETTINGS(Icon.PREFERENCES);

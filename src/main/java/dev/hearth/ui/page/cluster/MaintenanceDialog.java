@@ -135,6 +135,8 @@ final class MaintenanceDialog {
             case SNAPSHOT -> Icon.SNAPSHOT;
             case KIT_CHECK -> Icon.RECOVERY_KIT;
             case SEALING_KEY -> Icon.KEY;
+            case EXAMPLE_APP -> Icon.RUN;
+            case EXAMPLE_APP_REMOVAL -> Icon.DELETE;
         };
     }
 
@@ -211,7 +213,7 @@ final class MaintenanceDialog {
             case SNAPSHOT -> List.of(new SnapshotsPane(model));
             case RESTORE -> List.of(confirmationField(new SimpleStringProperty(spec.name())));
             case UPGRADE -> List.of(upgradeList());
-            case FAILOVER_TEST, SEALING_KEY, BUILD, ADD_NODE -> List.of();
+            case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE -> List.of();
         };
     }
 

@@ -3,6 +3,7 @@ package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.DeployExampleApp;
 import dev.hearth.application.ManageSnapshots;
 import dev.hearth.application.RemoveNode;
 import dev.hearth.application.RepairCluster;
@@ -20,5 +21,6 @@ public record MaintenanceUseCases(
         RemoveNode removeNode,
         UninstallCluster uninstall,
         TestFailover testFailover,
+        DeployExampleApp exampleApp,
         ManageSnapshots snapshots,
         CheckRecoveryKit checkRecoveryKit) {}

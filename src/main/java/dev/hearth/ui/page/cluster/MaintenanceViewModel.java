@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.DeployExampleApp;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRemovalRisks;
@@ -183,6 +184,8 @@ public final class MaintenanceViewModel {
             case UNINSTALL -> () -> useCases.uninstall().plan(spec);
             case FAILOVER_TEST -> () -> useCases.testFailover().plan(spec);
             case KIT_CHECK -> recoveryKitCheckFactory(spec, recoveryKitPath.get(), passphrase.get());
+            case EXAMPLE_APP -> () -> useCases.exampleApp().plan(spec);
+            case EXAMPLE_APP_REMOVAL -> () -> useCases.exampleApp().planRemoval(spec);
             case REPAIR -> () -> useCases.repair().plan(spec);
             case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
             case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
@@ -284,6 +287,8 @@ public final class MaintenanceViewModel {
                         .findBlocker(spec)
                         .or(() -> useCases.checkRecoveryKit().findMissingPassphrase(spec))
                         .ifPresent(found::add);
+            case EXAMPLE_APP, EXAMPLE_APP_REMOVAL ->
+                useCases.exampleApp().findBlocker(spec).ifPresent(found::add);
             case UNINSTALL -> useCases.uninstall().findBlocker(spec).ifPresent(found::add);
             case RESTORE -> useCases.snapshots().findRestoreBlocker(spec).ifPresent(found::add);
             case UPGRADE -> useCases.upgrade().findBlocker(spec).ifPresent(found::add);
@@ -321,7 +326,7 @@ public final class MaintenanceViewModel {
                         && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
                                 .isEmpty();
             case UPGRADE -> upgradeProperty().getValue().isPresent();
-            case FAILOVER_TEST, SEALING_KEY, BUILD, ADD_NODE, SNAPSHOT -> true;
+            case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE, SNAPSHOT -> true;
         };
     }
 
@@ -417,6 +422,10 @@ public final class MaintenanceViewModel {
     /** The available upgrade, if any. */
     ObservableValue<Optional<UpgradeOffer>> upgradeProperty() {
         return cluster.statusProperty().map(status -> status.flatMap(UpgradeOffer::of));
+    }
+
+    DeployExampleApp exampleApp() {
+        return useCases.exampleApp();
     }
 
     ClusterViewModel cluster() {

@@ -21,6 +21,8 @@ record RecordedRun(OperationType operation, List<JournalEntry> entries) {
     private static final List<Map.Entry<String, OperationType>> IDENTIFYING_STEPS = List.of(
             Map.entry("find-snapshot", OperationType.RESTORE),
             Map.entry("failover", OperationType.FAILOVER_TEST),
+            Map.entry("example-commit", OperationType.EXAMPLE_APP),
+            Map.entry("example-delete", OperationType.EXAMPLE_APP_REMOVAL),
             Map.entry("plan-file", OperationType.REMOVAL),
             Map.entry("uninstall", OperationType.UNINSTALL),
             Map.entry("versions", OperationType.UPGRADE),
