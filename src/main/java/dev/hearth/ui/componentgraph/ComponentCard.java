@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param drift empty on pages that do not report drift
  * @param nodes the cluster's nodes for k3s, otherwise empty
  * @param problems the problems that a health check or a dry run found
+ * @param warnings risks that a health check found, which do not change the state
+ * @param notChecked the health checks that were not possible
  * @param pendingSteps the titles of the steps that a dry run found to have work to do
  */
 public record ComponentCard(
@@ -28,10 +30,14 @@ public record ComponentCard(
         Optional<Drift> drift,
         List<NodeRow> nodes,
         List<Problem> problems,
+        List<Problem> warnings,
+        List<String> notChecked,
         List<String> pendingSteps) {
     public ComponentCard {
         nodes = List.copyOf(nodes);
         problems = List.copyOf(problems);
+        warnings = List.copyOf(warnings);
+        notChecked = List.copyOf(notChecked);
         pendingSteps = List.copyOf(pendingSteps);
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Draws one card: name, state, version and key figure, and the nodes for k3s. Text wraps instead of being cut off. */
 final class ComponentCardView extends VBox {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
+    private static final PseudoClass WARN = PseudoClass.getPseudoClass("warn");
     /** The number of lines for nodes that fit beside two rows of cards. */
     private static final int MAX_NODE_LINES = 6;
 
@@ -30,6 +31,7 @@ final class ComponentCardView extends VBox {
     private final Label state = StateStyle.createLabel();
     private final Label version = Labels.wrapping("", "component-version");
     private final Label figure = Labels.wrapping("", "component-figure");
+    private final Label caveat = Labels.wrapping("", "component-caveat");
     private final Label driftBadge;
     private final Region progressBar = new Region();
     private final VBox nodes = new VBox(2);
@@ -48,10 +50,11 @@ final class ComponentCardView extends VBox {
         name.setGraphic(StatusStyle.groupIcon(id.value()).create());
         driftBadge = Labels.singleLine(texts.texts().get(Drift.DRIFTED.textKey()), "component-drift");
         driftBadge.setManaged(false);
+        caveat.managedProperty().bind(caveat.visibleProperty());
         progressBar.getStyleClass().add("component-progress");
         progressBar.setManaged(false);
         nodes.getStyleClass().add("component-nodes");
-        getChildren().addAll(name, state, version, figure, driftBadge, progressBar);
+        getChildren().addAll(name, state, version, figure, caveat, driftBadge, progressBar);
         if (id.equals(ComponentId.K3S)) {
             getChildren().add(nodes);
         }
@@ -68,6 +71,9 @@ final class ComponentCardView extends VBox {
         StateStyle.show(state, card.state(), texts.texts().get(card.state().textKey()));
         version.setText(card.version());
         figure.setText(card.keyFigure());
+        caveat.setText(texts.caveat(card));
+        caveat.setVisible(!caveat.getText().isEmpty());
+        caveat.pseudoClassStateChanged(WARN, !card.warnings().isEmpty());
         driftBadge.setVisible(card.drift().equals(Optional.of(Drift.DRIFTED)));
         progressBar.setVisible(card.state().isInProgress());
         setAccessibleText(texts.describe(card));

@@ -53,6 +53,8 @@ public final class ComponentCards {
                 nodeRows(info, prepared.spec(), node -> reviewState(onNode(ordinals, node), dryRun, probing)),
                 // The list of planned changes already shows the problems, with links to their fields.
                 List.of(),
+                List.of(),
+                List.of(),
                 ordinals.stream()
                         .filter(ordinal -> dryRun.changesByStep().containsKey(ordinal))
                         .map(ordinal -> labels.step(prepared.plan().info(ordinal)))
@@ -89,6 +91,8 @@ public final class ComponentCards {
                         .orElse(0),
                 Optional.empty(),
                 nodeRows(info, prepared.spec(), node -> runState(onNode(ordinals, node), run)),
+                List.of(),
+                List.of(),
                 List.of(),
                 List.of()));
     }
@@ -159,6 +163,8 @@ public final class ComponentCards {
                             Optional.of(Drift.NOT_CHECKED),
                             nodes,
                             observed.problems(),
+                            observed.warnings(),
+                            observed.notChecked().stream().map(texts::get).toList(),
                             List.of());
                 })
                 .toList();
@@ -198,6 +204,8 @@ public final class ComponentCards {
                 Stream.concat(card.problems().stream(), dryRunProblems)
                         .distinct()
                         .toList(),
+                card.warnings(),
+                card.notChecked(),
                 drifted.stream()
                         .map(ordinal -> labels.stepInLane(prepared.plan().info(ordinal)))
                         .toList());

@@ -53,7 +53,8 @@ public final class ComponentGraphViewModel {
                         card -> card.state() == ComponentState.DOWN || card.state() == ComponentState.BLOCKED,
                         card -> card.state() == ComponentState.DEGRADED,
                         card -> !card.problems().isEmpty(),
-                        card -> card.drift().equals(Optional.of(Drift.DRIFTED)))
+                        card -> card.drift().equals(Optional.of(Drift.DRIFTED)),
+                        card -> !card.warnings().isEmpty())
                 .flatMap(test -> cards.get().stream().filter(test))
                 .findFirst()
                 .map(ComponentCard::id)

@@ -45,9 +45,20 @@ public final class ComponentOverview extends VBox {
     }
 
     private record Content(
-            ComponentInfo info, List<Problem> problems, Optional<Drift> drift, List<String> pendingSteps) {
+            ComponentInfo info,
+            List<Problem> problems,
+            List<Problem> warnings,
+            List<String> notChecked,
+            Optional<Drift> drift,
+            List<String> pendingSteps) {
         static Content of(ComponentCard card) {
-            return new Content(card.info(), card.problems(), card.drift(), card.pendingSteps());
+            return new Content(
+                    card.info(),
+                    card.problems(),
+                    card.warnings(),
+                    card.notChecked(),
+                    card.drift(),
+                    card.pendingSteps());
         }
     }
 
@@ -72,6 +83,10 @@ public final class ComponentOverview extends VBox {
         for (Problem problem : content.problems()) {
             getChildren().add(problemCard(problem, getChildren().size()));
         }
+        for (Problem warning : content.warnings()) {
+            getChildren().add(problemCard(warning, getChildren().size()));
+        }
+        addSection(texts.get("components.section.not-checked"), String.join("\n", content.notChecked()));
         boolean drifted = content.drift().equals(Optional.of(Drift.DRIFTED));
         if (drifted) {
             addSteps(texts.get("components.section.drifted"), content.pendingSteps());

@@ -72,12 +72,23 @@ record ComponentTexts(Texts texts) {
         Stream<String> summary = Stream.of(
                 name(card.id()),
                 texts.get(card.state().textKey()),
+                caveat(card),
                 card.drift().map(drift -> texts.get(drift.textKey())).orElse(""),
                 card.version(),
                 card.keyFigure());
         Stream<String> nodes = card.nodes().stream()
                 .map(node -> node.name() + " " + texts.get(node.state().textKey()));
         return Stream.concat(summary, nodes).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    /** Returns what the card's state leaves out: warnings, or else skipped checks. Empty if there are neither. */
+    String caveat(ComponentCard card) {
+        if (!card.warnings().isEmpty()) {
+            return texts.get(
+                    "components.warnings",
+                    Map.of("count", String.valueOf(card.warnings().size())));
+        }
+        return card.notChecked().isEmpty() ? "" : texts.get("components.partly-checked");
     }
 
     private String optional(String key, Map<String, String> values) {

@@ -6,6 +6,7 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -43,6 +44,7 @@ public final class DraftModel {
     private Optional<Problem> nameProblem = Optional.empty();
     private final ObjectProperty<Optional<RunState>> lastRun = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<NetworkScanResult> occupancy = new SimpleObjectProperty<>(NetworkScanResult.NONE);
+    private final ObjectProperty<Optional<AddressPlan>> clusterAddresses = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<KeychainState> keychainState = new SimpleObjectProperty<>(KeychainState.DISABLED);
     private final List<Runnable> openListeners = new ArrayList<>();
     private final List<BiConsumer<ClusterDraft, ClusterDraft>> reloadListeners = new ArrayList<>();
@@ -245,6 +247,11 @@ public final class DraftModel {
     /** Returns the devices that any scan has found on the LAN. */
     public ObjectProperty<NetworkScanResult> occupancyProperty() {
         return occupancy;
+    }
+
+    /** Returns the IPs that the cluster had when it was opened or last built, or empty if it does not exist yet. */
+    public ObjectProperty<Optional<AddressPlan>> clusterAddressesProperty() {
+        return clusterAddresses;
     }
 
     /**

@@ -16,16 +16,29 @@ record MapGeometry(MapViewport viewport, double left, double top, double pitchX,
     private static final double TOP_MARGIN = 4;
 
     private static final double ROW_LABEL_WIDTH = 64;
+    private static final double SHORT_ROW_LABEL_WIDTH = 34;
+    /** The smallest cell that holds a readable three-digit number. */
+    private static final double MIN_NUMBERED_CELL_WIDTH = 20;
+
+    private static final double MIN_NUMBERED_CELL_HEIGHT = 11;
     /** The smallest cell pitches at which cells are separated by a narrow gap and by a wide gap. */
     private static final double MIN_PITCH_FOR_GAP = 4;
 
     private static final double MIN_PITCH_FOR_WIDE_GAP = 12;
 
     /**
-     * Stretches the grid over the given area. Only a large subnet needs row labels; otherwise every cell has a number.
+     * Stretches the grid over the given area. Rows are labelled in a large subnet, and if cells are too small for
+     * numbers.
      */
     static MapGeometry of(MapViewport viewport, double width, double height) {
-        double left = viewport.isLargeSubnet() ? ROW_LABEL_WIDTH : 0;
+        if (viewport.isLargeSubnet()) {
+            return of(viewport, ROW_LABEL_WIDTH, width, height);
+        }
+        MapGeometry fullWidth = of(viewport, 0, width, height);
+        return fullWidth.fitsNumbers() ? fullWidth : of(viewport, SHORT_ROW_LABEL_WIDTH, width, height);
+    }
+
+    private static MapGeometry of(MapViewport viewport, double left, double width, double height) {
         return new MapGeometry(
                 viewport,
                 left,
@@ -46,6 +59,14 @@ record MapGeometry(MapViewport viewport, double left, double top, double pitchX,
 
     double height() {
         return viewport.grid().rows() * pitchY;
+    }
+
+    boolean hasRowLabels() {
+        return left > 0;
+    }
+
+    boolean fitsNumbers() {
+        return cellWidth() >= MIN_NUMBERED_CELL_WIDTH && cellHeight() >= MIN_NUMBERED_CELL_HEIGHT;
     }
 
     double minPitch() {

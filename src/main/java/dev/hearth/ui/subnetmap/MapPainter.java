@@ -24,7 +24,7 @@ import javafx.scene.text.TextAlignment;
 final class MapPainter {
     private static final double LABEL_FONT_SIZE = 11;
     private static final double NUMBER_FONT_SIZE = 15;
-    private static final double MIN_NUMBER_FONT_SIZE = 9;
+    private static final double MIN_NUMBER_FONT_SIZE = 11;
     private static final double HANDLE_WIDTH = 3;
     private static final double LABEL_HEIGHT = 17;
     private static final Set<AddressOwner.Kind> HOLLOW =
@@ -66,7 +66,7 @@ final class MapPainter {
         } else {
             paintRangeLabels(name);
         }
-        if (geometry.viewport().isLargeSubnet()) {
+        if (geometry.hasRowLabels()) {
             paintRowLabels();
         }
     }
@@ -114,9 +114,8 @@ final class MapPainter {
     }
 
     private void paintCells() {
-        // Three digits are 1.8 em wide, so this leaves a clear space between neighbouring numbers.
-        double size = Math.min(geometry.pitchX() * 0.38, geometry.pitchY() * 0.6);
-        graphics.setFont(Font.font(Fonts.MONO, Math.clamp(size, MIN_NUMBER_FONT_SIZE, NUMBER_FONT_SIZE)));
+        graphics.setFont(
+                Font.font(Fonts.MONO, Math.clamp(fittingFontSize(geometry), MIN_NUMBER_FONT_SIZE, NUMBER_FONT_SIZE)));
         graphics.setTextAlign(TextAlignment.CENTER);
         for (AddressMap.Segment run : runs) {
             int to =
@@ -125,6 +124,20 @@ final class MapPainter {
                 paintCell(run, index);
             }
         }
+    }
+
+    /** Returns the largest font size that leaves a clear space between neighbouring three-digit numbers. */
+    private static double fittingFontSize(MapGeometry geometry) {
+        return Math.min(geometry.pitchX() * 0.38, geometry.pitchY() * 0.7);
+    }
+
+    /**
+     * Returns whether a cell shows its number. Where numbers of a readable size would crowd each other, only multiples
+     * of five and the ends of assigned ranges do.
+     */
+    static boolean showsNumber(MapGeometry geometry, int number, boolean endOfRange) {
+        boolean crowded = fittingFontSize(geometry) < MIN_NUMBER_FONT_SIZE;
+        return geometry.fitsNumbers() && (!crowded || endOfRange || number % 5 == 0);
     }
 
     private void paintCell(AddressMap.Segment run, int index) {
@@ -143,9 +156,15 @@ final class MapPainter {
         if (run.conflict()) {
             paintConflictCorner(index);
         }
+        int number = (int) (map.address(index).bits() & 255);
+        boolean endOfRange =
+                run.owner().isPresent() && (index == run.start() || index == run.start() + run.length() - 1);
+        if (!showsNumber(geometry, number, endOfRange)) {
+            return;
+        }
         graphics.setFill(palette.colour(hollow ? MapColourRole.ON_FREE : colour.foreground()));
         graphics.fillText(
-                String.valueOf(map.address(index).bits() & 255),
+                String.valueOf(number),
                 geometry.x(index) + geometry.cellWidth() / 2,
                 geometry.y(index) + geometry.cellHeight() / 2);
     }
@@ -183,7 +202,9 @@ final class MapPainter {
             int first = geometry.viewport().first()
                     + row * geometry.viewport().grid().columns();
             double middle = Math.max(geometry.y(first) + geometry.cellHeight() / 2, LABEL_FONT_SIZE / 2);
-            graphics.fillText(rowLabel(map.address(first)), geometry.left() - 8, middle);
+            Ipv4 address = map.address(first);
+            String label = geometry.viewport().isLargeSubnet() ? rowLabel(address) : "." + (address.bits() & 255);
+            graphics.fillText(label, geometry.left() - 8, middle);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.hearth.application.practice.PracticeControls;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -169,6 +170,10 @@ public final class WizardSession {
         maintenance.onStart(this::startRun);
         run.setOperationHandlers(
                 (prepared, succeeded) -> {
+                    if (succeeded && prepared.operation().appliesClusterPlan()) {
+                        draft.clusterAddressesProperty()
+                                .set(Optional.of(prepared.spec().addresses()));
+                    }
                     maintenance.onRunEnded();
                     summary.onRunEnded(prepared, succeeded);
                 },
@@ -440,6 +445,10 @@ public final class WizardSession {
             recovery.markClusterExists();
         }
         autosave.open(opening.draft(), opening.stored());
+        draft.clusterAddressesProperty()
+                .set(draft.spec()
+                        .filter(spec -> opening.stage() == BuildStage.BUILT)
+                        .map(ClusterSpec::addresses));
         keychainSync.onClusterOpened(opening.stage() == BuildStage.BUILT);
         // Store the new secrets only now, after the previous cluster's keychain secrets have been dropped.
         provideSecrets.run();

@@ -154,6 +154,29 @@ class ComponentCardsTest {
     }
 
     @Test
+    void showsWarningsAndSkippedChecksWithoutChangingState() {
+        List<ComponentCard> shown = cards.forCluster(
+                List.of(
+                        healthy(K3S).withNotChecked(List.of(LocalizableMessage.verbatim("etcd alarms"))),
+                        healthy(METALLB),
+                        healthy(TRAEFIK).withWarnings(List.of(PROBLEM))),
+                run()::step,
+                List.of());
+        ComponentTexts texts = new ComponentTexts(TEXTS);
+        ComponentGraphViewModel model = new ComponentGraphViewModel();
+        model.show(shown);
+        model.followMostUrgent();
+
+        assertEquals(List.of("etcd alarms"), card(shown, K3S).notChecked());
+        assertEquals("Partly checked", texts.caveat(card(shown, K3S)));
+        assertEquals("", texts.caveat(card(shown, METALLB)));
+        assertEquals(ComponentState.HEALTHY, card(shown, TRAEFIK).state());
+        assertEquals(List.of(PROBLEM), card(shown, TRAEFIK).warnings());
+        assertEquals("1 warning", texts.caveat(card(shown, TRAEFIK)));
+        assertEquals(TRAEFIK, model.selectedIdProperty().getValue());
+    }
+
+    @Test
     void showsUnreportedNodeAsUnknown() {
         List<NodeSpec> nodes = prepared.spec().nodes();
         List<ClusterMember> members = List.of(

@@ -53,6 +53,8 @@ class ComponentGraphViewIT {
                         Optional.of(Drift.DRIFTED),
                         info.id().equals(ComponentId.K3S) ? nodes : List.of(),
                         List.of(),
+                        List.of(),
+                        List.of("etcd alarms"),
                         List.of()))
                 .toList());
         Stage stage = Fx.get(() -> Screenshots.show(

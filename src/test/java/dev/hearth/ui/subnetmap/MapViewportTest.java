@@ -14,6 +14,22 @@ class MapViewportTest {
     private final MapViewport whole = MapViewport.wholeSubnet(Cidr.of("10.20.0.0/16"));
 
     @Test
+    void thinsOutNumbersInsteadOfShrinkingThem() {
+        MapViewport viewport = MapViewport.wholeSubnet(Cidr.of("192.168.1.0/24"));
+        MapGeometry wide = new MapGeometry(viewport, 0, 0, 36, 24);
+        MapGeometry narrow = new MapGeometry(viewport, 0, 0, 24, 24);
+        MapGeometry tiny = new MapGeometry(viewport, 0, 0, 16, 16);
+
+        assertTrue(MapPainter.showsNumber(wide, 203, false));
+        assertFalse(MapPainter.showsNumber(narrow, 203, false));
+        assertTrue(MapPainter.showsNumber(narrow, 203, true));
+        assertTrue(MapPainter.showsNumber(narrow, 205, false));
+        assertFalse(MapPainter.showsNumber(tiny, 205, true));
+        assertTrue(MapGeometry.of(viewport, 300, 260).hasRowLabels());
+        assertFalse(MapGeometry.of(viewport, 500, 360).hasRowLabels());
+    }
+
+    @Test
     void coversAllCellsForEveryPrefix() {
         for (int prefix = 16; prefix <= 30; prefix++) {
             MapViewport viewport = MapViewport.wholeSubnet(Cidr.containing(Ipv4.of("10.0.0.0"), prefix));

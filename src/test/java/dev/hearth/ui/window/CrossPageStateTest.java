@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -30,6 +33,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests state that one page sets and another depends on. */
@@ -179,6 +184,48 @@ class CrossPageStateTest {
         return draft.reportedProblemsProperty().get().stream()
                 .filter(problem -> problem.code() == ProblemCode.SSH_KEY_UNREADABLE)
                 .map(Problem::field)
+                .toList();
+    }
+
+    @Test
+    void doesNotReportOwnAddressesOfExistingClusterAsInUse() {
+        draft.set(UiSamples.draft());
+        // A scan through a router finds no MAC addresses.
+        draft.occupancyProperty()
+                .set(NetworkScanResult.of(Stream.of("192.168.1.200", "192.168.1.207", "192.168.1.230")
+                        .map(address -> device(address, ""))
+                        .toList()));
+        assertEquals(List.of("192.168.1.200", "192.168.1.207"), addressesInUse());
+
+        draft.clusterAddressesProperty().set(draft.controlPlaneSpec().map(ClusterSpec::addresses));
+        assertEquals(List.of(), addressesInUse());
+
+        network.field("network.vip").textProperty().setValue("192.168.1.230");
+        assertEquals(List.of("192.168.1.230"), addressesInUse());
+    }
+
+    @Test
+    void reportsOtherDeviceAtVipOfExistingCluster() {
+        draft.set(UiSamples.draft());
+        draft.clusterAddressesProperty().set(draft.controlPlaneSpec().map(ClusterSpec::addresses));
+        draft.occupancyProperty()
+                .set(NetworkScanResult.of(List.of(
+                        device("192.168.1.11", "5a:91:d5:00:00:11"),
+                        device("192.168.1.12", "5a:91:d5:00:00:12"),
+                        device("192.168.1.13", "5a:91:d5:00:00:13"),
+                        device("192.168.1.200", "b8:27:eb:99:00:aa"),
+                        device("192.168.1.207", "5a:91:d5:00:00:12"))));
+        assertEquals(List.of("192.168.1.200"), addressesInUse());
+    }
+
+    private static DiscoveredDevice device(String address, String mac) {
+        return new DiscoveredDevice(Ipv4.of(address), UiSamples.NOW, new TreeSet<>(), mac, "");
+    }
+
+    private List<String> addressesInUse() {
+        return network.scan().addressesInUseProperty().get().stream()
+                .flatMap(usage -> usage.devices().stream())
+                .map(device -> device.address().toString())
                 .toList();
     }
 

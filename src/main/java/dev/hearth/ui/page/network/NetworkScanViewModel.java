@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -131,6 +132,7 @@ public final class NetworkScanViewModel {
             findVendors(newValue);
         });
         model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.clusterAddressesProperty().addListener((observable, oldValue, newValue) -> recompute());
         // Discard the scan results when another cluster is opened, because it may be on a different network.
         model.onOpened(() -> {
             stop();
@@ -266,39 +268,52 @@ public final class NetworkScanViewModel {
                         .toList());
     }
 
-    /** Returns the addresses of devices that are neither nodes nor marked as the user's own. */
+    /** Returns the addresses of devices that are neither part of the cluster nor marked as the user's own. */
     List<Ipv4> foreignAddresses() {
-        Set<String> nodeMacs = claims.getValue().map(this::nodeMacs).orElse(Set.of());
+        Predicate<DiscoveredDevice> isCluster =
+                claims.getValue().map(this::clusterDeviceTest).orElse(device -> false);
         return model.occupancyProperty().get().devices().values().stream()
-                .filter(sighting -> !nodeMacs.contains(sighting.mac())
-                        && !model.get().decisions().isKnownDevice(sighting.address()))
+                .filter(isCluster.negate())
                 .map(DiscoveredDevice::address)
+                .filter(address -> !model.get().decisions().isKnownDevice(address))
                 .toList();
     }
 
-    /** Returns the MAC addresses of the nodes. */
-    private Set<String> nodeMacs(AddressClaims allClaims) {
-        return allClaims.list().stream()
+    /**
+     * Returns a test for devices that belong to the cluster, which are those with a node's MAC address. A scan through
+     * a router or a VPN finds no MAC addresses. A device at an existing cluster's VIP or in its pool therefore also
+     * counts as the cluster, unless its MAC address is known to differ from that of every node.
+     */
+    private Predicate<DiscoveredDevice> clusterDeviceTest(AddressClaims allClaims) {
+        NetworkScanResult occupancy = model.occupancyProperty().get();
+        Set<String> nodeMacs = allClaims.list().stream()
                 .filter(claim -> claim.owner().kind() == AddressOwner.Kind.NODE)
-                .flatMap(claim -> model
-                        .occupancyProperty()
-                        .get()
+                .map(claim -> occupancy
                         .findDevice(claim.addresses().first())
-                        .stream())
-                .map(DiscoveredDevice::mac)
-                .filter(mac -> !mac.isEmpty())
+                        .map(DiscoveredDevice::mac)
+                        .orElse(""))
                 .collect(Collectors.toSet());
+        boolean allNodeMacsKnown = !nodeMacs.contains("");
+        return device -> device.mac().isEmpty()
+                ? isClusterAddress(device.address())
+                : nodeMacs.contains(device.mac()) || (!allNodeMacsKnown && isClusterAddress(device.address()));
+    }
+
+    private boolean isClusterAddress(Ipv4 address) {
+        return model.clusterAddressesProperty()
+                .get()
+                .filter(plan -> address.equals(plan.vip()) || plan.pool().contains(address))
+                .isPresent();
     }
 
     private Optional<AddressesInUse> findAddressesInUse(AddressClaims allClaims, AddressOwner owner) {
         NetworkScanResult occupancy = model.occupancyProperty().get();
-        Set<String> nodeMacs = nodeMacs(allClaims);
-        // Skip addresses that the plan also assigns to another owner, because that overlap is reported elsewhere. Skip
-        // devices with a node's MAC address, because they belong to this cluster.
+        Predicate<DiscoveredDevice> isCluster = clusterDeviceTest(allClaims);
+        // Skip addresses that the plan also assigns to another owner, because that overlap is reported elsewhere.
         List<DiscoveredDevice> devices = allClaims.rangesOf(owner).stream()
                 .flatMap(ranges -> ranges.list().stream())
                 .flatMap(range -> occupancy.devicesIn(range).stream())
-                .filter(sighting -> !nodeMacs.contains(sighting.mac())
+                .filter(sighting -> !isCluster.test(sighting)
                         && allClaims.list().stream()
                                 .noneMatch(claim -> isOtherOwner(claim.owner(), owner)
                                         && claim.addresses().contains(sighting.address())))

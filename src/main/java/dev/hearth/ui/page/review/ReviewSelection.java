@@ -87,6 +87,14 @@ final class ReviewSelection {
         if (!stepPicked) {
             selectedStep.set(steps.get().mostRelevantStep(component, state::step));
         }
+        changes.set(steps.get().stepsOf(component).stream()
+                .flatMap(step -> state.step(step.intValue()).work().changes().stream())
+                .distinct()
+                .toList());
+        updateDetail(state);
+    }
+
+    private void updateDetail(RunState state) {
         int ordinal = selectedStep.get();
         detail.set(
                 ordinal < 0
@@ -97,10 +105,6 @@ final class ReviewSelection {
                                         ordinal,
                                         clock.instant(),
                                         step -> state.step(step).evidence().message())));
-        changes.set(steps.get().stepsOf(component).stream()
-                .flatMap(step -> state.step(step.intValue()).work().changes().stream())
-                .distinct()
-                .toList());
     }
 
     PlanLabels labels() {
