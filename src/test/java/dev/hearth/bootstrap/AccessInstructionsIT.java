@@ -23,6 +23,16 @@ class AccessInstructionsIT extends AbstractCommandTest {
                                 + "\nArgo CD: https://argocd.home.arpa/\nThe initial admin password is in "),
                 this::output);
         assertFalse(output().contains(password), this::output);
+        assertTrue(
+                out.toString()
+                        .contains("Traefik dashboard: https://traefik.home.arpa/dashboard/ (user admin, password in "),
+                this::output);
+        assertFalse(output().contains(adapters.useCases()
+                .accessCluster()
+                .dashboardPassword("practice")
+                .orElseThrow()
+                .revealText()));
+        adapters.useCases().accessCluster().deleteDashboardPassword("practice");
         adapters.useCases().accessCluster().deleteAdminPassword("practice");
         assertEquals(ExitCodes.OK, run("apply", plan));
         assertTrue(

@@ -129,7 +129,7 @@ class ComponentHealthIT extends AbstractCommandTest {
         assertStatus(
                 ExitCodes.DEGRADED,
                 Map.of("k3s", "degraded pod-network-unreachable"),
-                "The pod network between node2 and node1 is down",
+                "The pod network between node1, node3 and node2 is down",
                 "UDP port 8472");
         adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, false);
 

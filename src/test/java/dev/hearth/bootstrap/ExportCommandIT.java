@@ -72,7 +72,7 @@ class ExportCommandIT extends AbstractCommandTest {
         }
         try (KubernetesApi api = api()) {
             List<KubernetesManifest> applied = fakeNodes.appliedManifests();
-            assertEquals(4, applied.size());
+            assertEquals(6, applied.size());
             for (KubernetesManifest manifest : applied) {
                 assertEquals(KubernetesApi.ApplyState.SAME, api.compare(manifest), manifest.ref()::toString);
             }
@@ -133,7 +133,10 @@ class ExportCommandIT extends AbstractCommandTest {
     @Test
     void scriptAppliesSameObjectsExceptSealedSecrets() throws Exception {
         assertEquals(
-                List.of("SealedSecret kube-system/hearth-unseal-proof", "Secret kube-system/sealed-secrets-key-*"),
+                List.of(
+                        "SealedSecret kube-system/hearth-unseal-proof",
+                        "SealedSecret traefik/dashboard-login",
+                        "Secret kube-system/sealed-secrets-key-*"),
                 objectsMissingFromScript(ClusterDraft.Certificates.empty(), "practice of node\n"));
     }
 
@@ -150,6 +153,7 @@ class ExportCommandIT extends AbstractCommandTest {
                 List.of(
                         "SealedSecret cert-manager/dns-credential",
                         "SealedSecret kube-system/hearth-unseal-proof",
+                        "SealedSecret traefik/dashboard-login",
                         "Secret kube-system/sealed-secrets-key-*"),
                 objectsMissingFromScript(acme, "practice of node\ncanary-of-dns\n"));
         String applied = Files.readString(folder.resolve("homelab/applied-by-other"));

@@ -35,7 +35,10 @@ class ExportLabTest {
         runScript(script, SUDO_PASSWORDS).assertSuccess().report("build three servers with the exported script");
         CommandResult apply = hearth.run("apply").assertSuccess();
         assertTrue(
-                apply.changedSteps().stream().allMatch(step -> step.startsWith("desktop/download-")), apply.output());
+                apply.changedSteps().stream()
+                        .allMatch(
+                                step -> step.startsWith("desktop/download-") || step.equals("cluster/spread-coredns")),
+                apply.output());
 
         runScript(script, SUDO_PASSWORDS).assertSuccess();
         hearth.run("apply").assertNoChanges();

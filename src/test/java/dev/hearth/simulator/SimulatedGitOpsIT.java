@@ -162,7 +162,7 @@ class SimulatedGitOpsIT {
     }
 
     @Test
-    void changedGitHostKeyFailsBeforeGitOpsIsEnabled() throws Exception {
+    void changedGitHostKeyFailsBeforeAnythingIsInstalled() throws Exception {
         homelab.setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, true);
         assertEquals(RunEvent.Outcome.FAILED, apply("ssh"));
         assertEquals(
@@ -171,7 +171,9 @@ class SimulatedGitOpsIT {
                         .filter(RunEvent.StepFailed.class::isInstance)
                         .map(event -> ((RunEvent.StepFailed) event).problem().code())
                         .toList());
-        assertTrue(objects().get(ArgoCdManifests.application("root")).isEmpty());
+        assertFalse(events.stream()
+                .anyMatch(event -> event instanceof RunEvent.StepDone done
+                        && done.step().value().endsWith("/install")));
         homelab.setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
         assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
     }

@@ -24,8 +24,13 @@ final class NodeCoverage {
         return this;
     }
 
-    void fail(List<String> nodes, Problem problem) {
+    /** Records a failure that another node's problem explains. */
+    void fail(List<String> nodes) {
         failed.addAll(nodes);
+    }
+
+    void fail(List<String> nodes, Problem problem) {
+        fail(nodes);
         problems.add(problem);
     }
 

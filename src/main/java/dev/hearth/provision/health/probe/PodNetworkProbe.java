@@ -11,6 +11,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,16 +69,30 @@ final class PodNetworkProbe {
                             .add(attempt);
             }
         }
-        failuresByTarget.forEach((target, failures) -> {
-            List<String> servers =
-                    failures.stream().map(Attempt::server).distinct().sorted().toList();
+        // One isolated node breaks requests in both directions. It has the most failures, and is reported only once.
+        List<String> reported = new ArrayList<>();
+        for (List<Attempt> failures : failuresByTarget.values().stream()
+                .sorted(Comparator.comparingInt(attempts -> -attempts.size()))
+                .toList()) {
+            String target = failures.getFirst().target();
+            List<String> servers = failures.stream()
+                    .map(Attempt::server)
+                    .filter(server -> !reported.contains(server))
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (servers.isEmpty()) {
+                coverage.fail(List.of(target));
+                continue;
+            }
+            reported.add(target);
             coverage.fail(
                     Stream.concat(servers.stream(), Stream.of(target)).toList(),
                     Problem.warning(
                                     ProblemCode.POD_NETWORK_UNREACHABLE,
                                     Map.of("nodes", String.join(", ", servers), "target", target))
                             .withDetail(failures.getFirst().detail()));
-        });
+        }
         return coverage;
     }
 
