@@ -10,7 +10,9 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
 import dev.hearth.port.FailureDiagnostics;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.Keychain;
@@ -109,6 +111,10 @@ public interface Adapters extends AutoCloseable {
     NodeAccess nodeAccess();
 
     KubernetesApiFactory apis();
+
+    DnsApiFactory dnsApis();
+
+    DnsLookup dnsLookup();
 
     DnsCredentialTester dnsCredentialTests();
 

@@ -20,7 +20,9 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.Keychain;
 import dev.hearth.port.KubeconfigStore;
@@ -187,6 +189,16 @@ public final class PracticeAdapters implements Adapters {
     @Override
     public MacVendorLookup vendors() {
         return new IeeeMacVendors();
+    }
+
+    @Override
+    public DnsApiFactory dnsApis() {
+        return homelab.dns();
+    }
+
+    @Override
+    public DnsLookup dnsLookup() {
+        return homelab.nameServers();
     }
 
     @Override

@@ -30,7 +30,9 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.Keychain;
 import dev.hearth.port.KubeconfigStore;
@@ -151,11 +153,20 @@ public final class RealAdapters implements Adapters {
     }
 
     @Override
+    public DnsApiFactory dnsApis() {
+        return new DnsProviderApiFactory();
+    }
+
+    @Override
+    public DnsLookup dnsLookup() {
+        return new DnsJavaLookup();
+    }
+
+    @Override
     public DnsCredentialTester dnsCredentialTests() {
         // Load the DNS libraries on first use, so that they do not delay the first window.
-        return (request, listener) -> new DnsCredentialVerifier(
-                        new DnsProviderApiFactory(), new DnsJavaLookup(), clock(), Thread::sleep)
-                .test(request, listener);
+        return (request, listener) ->
+                new DnsCredentialVerifier(dnsApis(), dnsLookup(), clock(), Thread::sleep).test(request, listener);
     }
 
     @Override

@@ -2,6 +2,7 @@
 package dev.hearth.cli;
 
 import dev.hearth.application.ProvideClusterAccess;
+import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Prints how to access a newly built cluster. It names the files that contain secrets, but never prints their contents.
  */
 record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
-    void print(ClusterSpec spec) throws ProblemException {
+    void print(ClusterSpec spec, boolean namesResolve) throws ProblemException {
         String name = spec.name();
         terminal.printMessage(
                 "cli.access.kubeconfig", Map.of("file", access.kubeconfig(name).toString()));
@@ -38,11 +39,9 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
                                 "file",
                                 access.dashboardPasswordFile(name).toString()));
             }
-            String address = spec.addresses().traefik().toString();
-            terminal.printMessage(
-                    "done.names",
-                    Map.of("wildcard", platform.wildcard(), "domain", platform.domain(), "address", address));
-            terminal.printLine("    " + address + " " + String.join(" ", access.publishedHosts(platform)));
+            if (!namesResolve) {
+                printDnsInstructions(spec, platform);
+            }
             if (platform.certificates() instanceof CertificateSource.PrivateCa) {
                 terminal.printMessage("done.ca", Map.of());
                 OperatingSystem os = OperatingSystem.current();
@@ -54,6 +53,16 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
                                 "command",
                                 saveCaCommand(access.kubeconfig(name).toString(), secret, name + "-ca.crt", os)));
             }
+        }
+    }
+
+    private void printDnsInstructions(ClusterSpec spec, PlatformSpec platform) {
+        String address = spec.addresses().traefik().toString();
+        terminal.printMessage(
+                "done.names", Map.of("wildcard", platform.wildcard(), "domain", platform.domain(), "address", address));
+        terminal.printLine("    " + address + " " + String.join(" ", access.publishedHosts(platform)));
+        if (SetUpDns.canCreateRecord(platform)) {
+            terminal.printMessage("cli.dns.offer", Map.of("name", platform.wildcard()));
         }
     }
 

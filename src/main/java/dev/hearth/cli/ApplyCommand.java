@@ -3,11 +3,14 @@ package dev.hearth.cli;
 
 import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.ProvideClusterAccess;
+import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code hearth apply}: builds the cluster or brings it in line with the plan file. */
 @Command(
@@ -21,13 +24,17 @@ final class ApplyCommand extends Subcommand {
     @Mixin
     ChangeOptions changes = new ChangeOptions();
 
+    @Option(names = "--create-dns-record", description = DnsCommand.CREATE_HELP)
+    boolean createDnsRecord;
+
     int run(
             PlanLoader plans,
             PlanRunner runner,
             Terminal terminal,
             PlanApplier applier,
             CheckRecoveryKit kit,
-            ProvideClusterAccess access)
+            ProvideClusterAccess access,
+            Supplier<SetUpDns> dns)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.PLATFORM);
         ClusterDraft draft = plans.readDraft(input);
@@ -36,8 +43,10 @@ final class ApplyCommand extends Subcommand {
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), draft));
         int exitCode = applier.apply(spec);
         if (exitCode == ExitCodes.OK) {
+            boolean namesResolve =
+                    createDnsRecord && new DnsSetup(dns.get(), plans.prompter(), terminal).run(spec, true);
             if (!terminal.isJson()) {
-                new AccessInstructions(access, terminal).print(spec);
+                new AccessInstructions(access, terminal).print(spec, namesResolve);
             }
             plans.secrets().updateKeychain(spec, draft);
         }

@@ -39,7 +39,8 @@ final class CommandDispatcher {
                         terminal,
                         applier(plans, runner),
                         useCases.checkRecoveryKit(),
-                        useCases.accessCluster());
+                        useCases.accessCluster(),
+                        useCases::setUpDns);
             case PracticeCommand command -> command.run(plans, applier(plans, runner), adapters.initialDraft());
             case RepairCommand command ->
                 command.run(
@@ -59,6 +60,7 @@ final class CommandDispatcher {
                         useCases.buildCluster(),
                         useCases.upgradeCluster(),
                         useCases.accessCluster());
+            case DnsCommand command -> command.run(plans, terminal, useCases.setUpDns());
             case AdoptCommand command -> command.run(plans, terminal, useCases.importCluster());
             case SealCommand command -> command.run(plans, terminal, useCases.sealSecret());
             case ExampleAppCommand command -> command.run(plans, runner, terminal, useCases.deployExampleApp());

@@ -37,6 +37,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             PlanCommand.class,
             ApplyCommand.class,
             StatusCommand.class,
+            DnsCommand.class,
             AddNodeCommand.class,
             RemoveNodeCommand.class,
             ExampleAppCommand.class,

@@ -86,9 +86,13 @@ final class SecretPrompter {
      */
     void promptForPlatform(PlatformSpec platform, boolean built) {
         if (!built && platform.certificates() instanceof CertificateSource.Acme) {
-            promptIfMissing(SecretRef.dnsCredential());
+            promptForDnsCredential();
         }
         promptForGit(platform.git());
+    }
+
+    void promptForDnsCredential() {
+        promptIfMissing(SecretRef.dnsCredential());
     }
 
     void promptForGit(GitTarget git) {

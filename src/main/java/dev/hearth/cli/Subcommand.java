@@ -10,6 +10,7 @@ abstract sealed class Subcommand implements Callable<Integer>
         permits AddNodeCommand,
                 AdoptCommand,
                 ApplyCommand,
+                DnsCommand,
                 ExampleAppCommand,
                 ExportCommand,
                 FailoverTestCommand,

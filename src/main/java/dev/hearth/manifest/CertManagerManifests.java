@@ -5,6 +5,7 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.PlatformSpec;
 import java.util.ArrayList;
@@ -68,6 +69,13 @@ public final class CertManagerManifests {
         if (usePublicResolvers) {
             ContainerArguments.append(upstream, CONTROLLER, List.of(PUBLIC_RESOLVERS_FIRST));
         }
+        return upstream.stream().map(YamlDocuments::toManifest).toList();
+    }
+
+    /** Like {@link #install}, but the public resolvers are queried over HTTPS. */
+    public static List<KubernetesManifest> installWithDnsOverHttps(List<Map<String, Object>> upstream) {
+        String resolvers = String.join(",", Dns01Options.HTTPS_RESOLVERS) + ",kube-dns.kube-system:53";
+        ContainerArguments.append(upstream, CONTROLLER, List.of(RESOLVERS_FLAG + "=" + resolvers));
         return upstream.stream().map(YamlDocuments::toManifest).toList();
     }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
+import java.util.Set;
 
 /**
  * An account at a DNS provider. Any call may fail with DNS_CREDENTIAL_UNKNOWN, DNS_SECRET_WRONG,
@@ -11,6 +13,12 @@ import java.util.List;
  * DNS_CREDENTIAL_*.
  */
 public interface DnsApi extends AutoCloseable {
+    /** The record types that determine a name's address. */
+    Set<String> ADDRESS_TYPES = Set.of("A", "AAAA", "CNAME");
+
+    /** The TTL of a created A record, in seconds. */
+    int ADDRESS_TTL = 300;
+
     /**
      * Returns the longest public zone of the account that contains the name.
      *
@@ -26,6 +34,12 @@ public interface DnsApi extends AutoCloseable {
 
     /** Removes a TXT value. A missing value is not an error. */
     void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException;
+
+    /** Returns the name's A, AAAA and CNAME records, such as {@code A 192.168.1.201}. */
+    List<String> listAddressRecords(DnsZone zone, String name) throws ProblemException, InterruptedException;
+
+    /** Creates an A record. It never changes or removes an existing record. */
+    void createAddressRecord(DnsZone zone, String name, Ipv4 address) throws ProblemException, InterruptedException;
 
     @Override
     void close();

@@ -3,6 +3,7 @@ package dev.hearth.port;
 
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -11,6 +12,7 @@ import dev.hearth.port.DnsLookup.NameServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,16 @@ public interface DnsCredentialTester {
      *
      * @param listener called after every poll, on the caller's thread
      * @throws ProblemException the provider's errors (see {@link DnsApi}); DNS_NOT_DELEGATED, DNS_NOT_SEEN,
-     *     DNS_CAA_FORBIDS
+     *     DNS_CAA_FORBIDS, DNS_CHALLENGE_CNAME, DNS_CHALLENGE_CNAME_MISMATCH, DNS_PORT_BLOCKED
      */
     Result test(Request request, PropagationListener listener) throws ProblemException, InterruptedException;
+
+    /** Returns the name of the test record. An acme-dns account can write only to its own name. */
+    static String testRecordName(DnsProvider provider, String domain, Dns01Options dns01) {
+        return provider instanceof DnsProvider.AcmeDns account
+                ? account.fullDomain()
+                : LABEL + "." + Objects.requireNonNullElse(dns01.challengeCname(), domain);
+    }
 
     /**
      * The parameters of a test.
@@ -42,9 +51,26 @@ public interface DnsCredentialTester {
             String domain,
             @Nullable String caaIdentifier,
             Duration timeout,
-            Duration pollInterval) {
+            Duration pollInterval,
+            Dns01Options dns01) {
+        /** Creates a request with the default DNS-01 options. */
+        public Request(
+                DnsProvider provider,
+                Secret credential,
+                String domain,
+                @Nullable String caaIdentifier,
+                Duration timeout,
+                Duration pollInterval) {
+            this(provider, credential, domain, caaIdentifier, timeout, pollInterval, Dns01Options.DEFAULT);
+        }
+
+        /** Returns the name whose zone the credential must be able to change. */
+        public String managedName() {
+            return Objects.requireNonNullElse(dns01.challengeCname(), domain);
+        }
+
         public String recordName() {
-            return LABEL + "." + domain;
+            return testRecordName(provider, domain, dns01);
         }
     }
 

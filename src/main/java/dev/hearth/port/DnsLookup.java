@@ -4,6 +4,7 @@ package dev.hearth.port;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
+import java.util.Optional;
 
 /** DNS queries from the workstation, the computer that runs Hearth. */
 public interface DnsLookup {
@@ -37,6 +38,21 @@ public interface DnsLookup {
      * resolvers except its own.
      */
     boolean isPublicResolverReachable(String zone) throws InterruptedException;
+
+    /** Returns the target of the CNAME record that the public DNS has for the name, without a trailing dot. */
+    Optional<String> findCname(String name) throws ProblemException, InterruptedException;
+
+    /** Returns the IPv4 addresses that the server has for the name. */
+    List<Ipv4> queryAddresses(NameServer server, String name) throws ProblemException, InterruptedException;
+
+    /** Returns the IPv4 addresses that a browser on the workstation would get, including those from the hosts file. */
+    List<Ipv4> resolveAddresses(String name) throws InterruptedException;
+
+    /**
+     * Returns a lookup that reaches the public DNS over HTTPS instead of port 53. It reports a public resolver in place
+     * of a zone's authoritative servers, so its answers may be cached.
+     */
+    DnsLookup overHttps();
 
     record NameServer(String name, Ipv4 address) {}
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
+import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -8,6 +9,7 @@ import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup;
 import dev.hearth.port.DnsLookup.NameServer;
 import java.security.SecureRandom;
@@ -28,6 +30,15 @@ import java.util.stream.Collectors;
 public final class DnsCredentialVerifier implements DnsCredentialTester {
     /** Prefix of every test record, so that records left behind by any crashed Hearth instance can be recognized. */
     static final String TEST_RECORD_PREFIX = "hearth-rehearsal=";
+
+    /** acme-dns accepts only values shaped like a challenge: 43 characters of URL-safe Base64. */
+    private static final int ACME_DNS_VALUE_LENGTH = 43;
+
+    /**
+     * The time that the record gets to propagate before a public resolver is asked for it. Asked too early, the
+     * resolver would cache the negative answer for up to half an hour.
+     */
+    private static final Duration RESOLVER_DELAY = Duration.ofSeconds(60);
 
     private static final SecureRandom RANDOM = new SecureRandom();
     private final DnsApiFactory apis;
@@ -51,20 +62,17 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
     @Override
     public Result test(Request request, PropagationListener listener) throws ProblemException, InterruptedException {
         try (DnsApi api = apis.open(request.provider(), request.credential())) {
-            DnsZone zone = api.findZone(request.domain());
-            List<NameServer> authoritative = findAuthoritativeServers(request.domain(), zone);
-            Optional<Problem> caaProblem = checkCaaRecords(request);
-            if (caaProblem.isPresent()) {
-                throw caaProblem.get().asException();
-            }
+            DnsZone zone = findZone(api, request);
+            List<NameServer> authoritative = checkPublicDns(request, zone);
             int leftovers = removeLeftoverRecords(api, zone, request.recordName());
-            byte[] random = new byte[16];
-            RANDOM.nextBytes(random);
-            String value = TEST_RECORD_PREFIX + HexFormat.of().formatHex(random);
+            String value = newTestValue(request.provider());
             Result result;
             try {
                 Instant start = clock.instant();
                 api.addTxtRecord(zone, request.recordName(), value);
+                if (request.dns01().dnsOverHttps()) {
+                    sleeper.sleep(RESOLVER_DELAY);
+                }
                 List<ServerPropagation> observations = awaitPropagation(request, value, authoritative, start, listener);
                 result = new Result(
                         zone,
@@ -83,28 +91,73 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
         }
     }
 
-    /**
-     * Returns the servers that are authoritative for the domain. The domain may be delegated out of the account's zone,
-     * in which case that zone is never queried.
-     */
-    private List<NameServer> findAuthoritativeServers(String domain, DnsZone zone)
-            throws ProblemException, InterruptedException {
-        for (String candidate = domain; ; candidate = candidate.substring(candidate.indexOf('.') + 1)) {
-            try {
-                return servers.findAuthoritativeServers(candidate);
-            } catch (ProblemException e) {
-                if (e.problem().code() != ProblemCode.DNS_NOT_DELEGATED || candidate.equals(zone.name())) {
-                    throw e;
-                }
+    private DnsLookup publicDns(Request request) {
+        return request.dns01().dnsOverHttps() ? servers.overHttps() : servers;
+    }
+
+    private DnsZone findZone(DnsApi api, Request request) throws ProblemException, InterruptedException {
+        try {
+            return api.findZone(request.managedName());
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.DNS_ZONE_MISSING
+                    && request.dns01().challengeCname() == null) {
+                // The account may host only the zone to which the challenge is delegated.
+                throw findUnplannedCname(request).orElse(e);
             }
+            throw e;
         }
     }
 
-    private Optional<Problem> checkCaaRecords(Request request) throws ProblemException, InterruptedException {
-        String authority = request.caaIdentifier();
-        return authority == null
-                ? Optional.empty()
-                : CaaRecords.check(request.domain(), authority, servers.findCaaRecords(request.domain()));
+    private Optional<ProblemException> findUnplannedCname(Request request) throws InterruptedException {
+        try {
+            ChallengeCnameCheck.verify(publicDns(request), request.domain(), null);
+            return Optional.empty();
+        } catch (ProblemException e) {
+            return Optional.of(e).filter(found -> found.problem().code() == ProblemCode.DNS_CHALLENGE_CNAME);
+        }
+    }
+
+    /**
+     * Checks the delegation and the CAA records, and returns the servers on which the test record must appear. The
+     * domain may be delegated out of the account's zone, in which case that zone is never queried.
+     */
+    private List<NameServer> checkPublicDns(Request request, DnsZone zone)
+            throws ProblemException, InterruptedException {
+        DnsLookup lookup = publicDns(request);
+        try {
+            List<NameServer> authoritative = AuthoritativeServers.find(lookup, request.managedName(), zone.name());
+            ChallengeCnameCheck.verify(lookup, request.domain(), request.dns01().challengeCname());
+            String authority = request.caaIdentifier();
+            Optional<Problem> caaProblem = authority == null
+                    ? Optional.empty()
+                    : CaaRecords.check(request.domain(), authority, lookup.findCaaRecords(request.domain()));
+            if (caaProblem.isPresent()) {
+                throw caaProblem.get().asException();
+            }
+            return authoritative;
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.DNS_UNREACHABLE
+                    && !request.dns01().dnsOverHttps()
+                    && resolvesOverHttps(zone)) {
+                throw Problem.blocking(ProblemCode.DNS_PORT_BLOCKED, e.problem().args())
+                        .withDetail(e.problem().detail())
+                        .asException();
+            }
+            throw e;
+        }
+    }
+
+    private boolean resolvesOverHttps(DnsZone zone) throws InterruptedException {
+        return servers.overHttps().isPublicResolverReachable(zone.name());
+    }
+
+    private static String newTestValue(DnsProvider provider) {
+        byte[] random = new byte[16];
+        RANDOM.nextBytes(random);
+        String value = TEST_RECORD_PREFIX + HexFormat.of().formatHex(random);
+        return provider instanceof DnsProvider.AcmeDns
+                ? value.replace('=', '-').substring(0, ACME_DNS_VALUE_LENGTH)
+                : value;
     }
 
     private static int removeLeftoverRecords(DnsApi api, DnsZone zone, String name)
@@ -131,7 +184,9 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
                 NameServer server = observations.get(i).server();
                 try {
                     if (!observations.get(i).isVisible()
-                            && servers.queryTxt(server, request.recordName()).contains(value)) {
+                            && publicDns(request)
+                                    .queryTxt(server, request.recordName())
+                                    .contains(value)) {
                         observations.set(i, new ServerPropagation(server, Duration.between(start, clock.instant())));
                     }
                 } catch (ProblemException e) {
@@ -182,7 +237,7 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
      * issue certificates for names that exist only on the LAN.
      */
     private boolean canUsePublicResolvers(Request request, DnsZone zone) throws InterruptedException {
-        return request.caaIdentifier() != null && servers.isPublicResolverReachable(zone.name());
+        return request.caaIdentifier() != null && publicDns(request).isPublicResolverReachable(zone.name());
     }
 
     private static void removeAfterFailure(Exception cause, DnsApi api, DnsZone zone, String name, String value) {

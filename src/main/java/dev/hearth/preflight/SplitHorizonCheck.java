@@ -24,7 +24,8 @@ final class SplitHorizonCheck {
      *     because it also proves that the resolver queries the public DNS
      */
     static Optional<Problem> check(String name, String value, List<String> resolved) {
-        if (resolved.stream().anyMatch(text -> text.startsWith(DnsCredentialVerifier.TEST_RECORD_PREFIX))) {
+        if (resolved.stream()
+                .anyMatch(text -> text.equals(value) || text.startsWith(DnsCredentialVerifier.TEST_RECORD_PREFIX))) {
             return Optional.empty();
         }
         String found = resolved.isEmpty() ? "-" : String.join(", ", resolved);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.port.DnsApiFactory;
 import dev.hearth.simulator.data.SimulatedDnsRecords;
 import dev.hearth.simulator.fault.SimulatedFault;
@@ -76,6 +78,31 @@ final class SimulatedDnsApis implements DnsApiFactory {
             call(name, true, () -> {
                 world.dns().remove(name, value, world.exactTime());
                 return value;
+            });
+        }
+
+        @Override
+        public List<String> listAddressRecords(DnsZone zone, String name)
+                throws ProblemException, InterruptedException {
+            return call(
+                    name,
+                    false,
+                    () -> world.dns().address(name).stream()
+                            .map(address -> "A " + address)
+                            .toList());
+        }
+
+        @Override
+        public void createAddressRecord(DnsZone zone, String name, Ipv4 address)
+                throws ProblemException, InterruptedException {
+            call(name, true, () -> {
+                if (world.hasFault(SimulatedFault.DNS_KEY_TXT_ONLY)) {
+                    throw problem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN)
+                            .withArg("permission", "DNS:Edit (" + name + ")")
+                            .asException();
+                }
+                world.dns().addAddress(name, address, world.exactTime());
+                return address;
             });
         }
 

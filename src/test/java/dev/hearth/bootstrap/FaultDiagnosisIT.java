@@ -86,6 +86,7 @@ class FaultDiagnosisIT {
             new Case(SimulatedFault.WRONG_WEBHOOK, Setup.PLATFORM, ProblemCode.WEBHOOK_SILENT, Then.STOP),
             new Case(SimulatedFault.REGISTRY_LIMIT, Setup.PLATFORM, ProblemCode.IMAGE_RATE_LIMITED, Then.STOP),
             new Case(SimulatedFault.DNS_KEY_READ_ONLY, Setup.PLATFORM, ProblemCode.DNS_CREDENTIAL_FORBIDDEN, Then.STOP),
+            new Case(SimulatedFault.DNS_PORT_BLOCKED, Setup.PLATFORM, ProblemCode.DNS_PORT_BLOCKED, Then.STOP),
             new Case(SimulatedFault.ACME_RATE_LIMIT, Setup.PLATFORM, ProblemCode.ACME_RATE_LIMITED, Then.STOP),
             new Case(SimulatedFault.KIT_UNWRITABLE, Setup.PLATFORM, ProblemCode.KIT_UNWRITABLE, Then.STOP),
             new Case(SimulatedFault.GIT_HOST_KEY_CHANGED, Setup.PLATFORM, ProblemCode.GIT_HOST_KEY_CHANGED, Then.STOP),
@@ -98,6 +99,10 @@ class FaultDiagnosisIT {
             SimulatedFault.SAN_MISSING,
             SimulatedFault.CERTIFICATES_OLD,
             SimulatedFault.SPLIT_HORIZON,
+            SimulatedFault.ACME_BUSY,
+            // A run does not create or resolve the wildcard record.
+            SimulatedFault.DNS_KEY_TXT_ONLY,
+            SimulatedFault.DNS_REBIND_PROTECTION,
             // A run does not use the keychain.
             SimulatedFault.KEYCHAIN_LOCKED);
 

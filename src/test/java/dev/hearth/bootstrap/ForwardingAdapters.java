@@ -12,7 +12,9 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.Keychain;
 import dev.hearth.port.KubeconfigStore;
@@ -144,6 +146,16 @@ public class ForwardingAdapters implements Adapters {
     @Override
     public KubernetesApiFactory apis() {
         return simulator.apis();
+    }
+
+    @Override
+    public DnsApiFactory dnsApis() {
+        return simulator.dnsApis();
+    }
+
+    @Override
+    public DnsLookup dnsLookup() {
+        return simulator.dnsLookup();
     }
 
     @Override

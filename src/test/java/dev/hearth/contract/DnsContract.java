@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -94,6 +95,16 @@ public abstract class DnsContract {
             for (NameServer server : servers) {
                 awaitTxtValues(server, List.of());
             }
+        }
+    }
+
+    @Test
+    protected void createsWildcardAddressRecord() throws Exception {
+        try (DnsApi api = apis().open(provider(), credential())) {
+            DnsZone zone = api.findZone(ZONE);
+            assertEquals(List.of(), api.listAddressRecords(zone, "*." + ZONE));
+            api.createAddressRecord(zone, "*." + ZONE, Ipv4.of("192.168.5.201"));
+            assertEquals(List.of("A 192.168.5.201"), api.listAddressRecords(zone, "*." + ZONE));
         }
     }
 

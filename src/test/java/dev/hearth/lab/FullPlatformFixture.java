@@ -40,27 +40,36 @@ final class FullPlatformFixture {
     }
 
     static void writePlan(HearthCli hearth, int servers) throws IOException {
+        writePlan(hearth, servers, "");
+    }
+
+    /** Writes the plan with one more line in the offline lab's {@code certificates} section. */
+    static void writePlan(HearthCli hearth, int servers, String certificateSetting) throws IOException {
         String recovery = "recovery: {file: " + hearth.directory().resolve("home.kit.age") + ", kept-at: a drawer}\n";
         String privateCa = "certificates: {domain: " + DOMAIN + ", provider: private-ca}\n";
         hearth.plan()
                 .write(
                         servers,
-                        (Lab.isOffline() ? route53AndGit() : privateCa) + recovery + PlanFile.releasesSection());
+                        (Lab.isOffline() ? route53AndGit(certificateSetting) : privateCa)
+                                + recovery
+                                + PlanFile.releasesSection());
     }
 
-    private static String route53AndGit() throws IOException {
+    private static String route53AndGit(String certificateSetting) throws IOException {
         return """
                 certificates:
                   domain: %s
                   email: admin@lab.example
                   provider: route53
                   route53: {access-key-id: %s}
+                  %s
                 git:
                   place: %s
                   key: %s
                 """.formatted(
                         DOMAIN,
                         SimulatedInternet.route53User().get("access_key_id").asText(),
+                        certificateSetting,
                         SimulatedInternet.GIT_URL,
                         SimulatedInternet.GIT_KEY);
     }

@@ -15,10 +15,12 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.port.DnsCredentialTester.Request;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup;
+import dev.hearth.port.DnsLookup.NameServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +58,21 @@ class DnsCredentialVerifierTest {
                 polls.getFirst() + " " + polls.getLast());
         assertEquals(6, polls.size());
         assertTrue(account.closed);
+    }
+
+    @Test
+    void reportsEndOfCnameChainBeforeCreatingRecord() {
+        servers.cnames = Map.of("_acme-challenge.home.example.com", "a.example.net", "a.example.net", "b.example.net");
+        assertEquals(
+                "b.example.net",
+                assertFailsWith(ProblemCode.DNS_CHALLENGE_CNAME).args().get("found"));
+        assertEquals(List.of(), account.added);
+    }
+
+    @Test
+    void acceptsWildcardCname() throws Exception {
+        servers.cnames = Map.of("*.home.example.com", "router.example.net");
+        assertEquals(2, verify().servers().size());
     }
 
     @Test
@@ -233,6 +250,16 @@ class DnsCredentialVerifierTest {
             texts.remove(value);
         }
 
+        @Override
+        public List<String> listAddressRecords(DnsZone zone, String name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void createAddressRecord(DnsZone zone, String name, Ipv4 address) {
+            throw new UnsupportedOperationException();
+        }
+
         private void requirePermission(boolean granted, String permission) throws ProblemException {
             if (!granted) {
                 throw Problem.blocking(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, Map.of("permission", permission))
@@ -255,6 +282,27 @@ class DnsCredentialVerifierTest {
         private List<String> authorities = List.of();
         private Problem failure;
         private boolean publicResolverReachable;
+        private Map<String, String> cnames = Map.of();
+
+        @Override
+        public Optional<String> findCname(String name) {
+            return Optional.ofNullable(cnames.getOrDefault(name, cnames.get("*" + name.substring(name.indexOf('.')))));
+        }
+
+        @Override
+        public List<Ipv4> queryAddresses(NameServer server, String name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public List<Ipv4> resolveAddresses(String name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public DnsLookup overHttps() {
+            return this;
+        }
 
         @Override
         public List<NameServer> findAuthoritativeServers(String zone) throws ProblemException {

@@ -117,6 +117,28 @@ class SimulatedCertificateIssuanceIT {
     }
 
     @Test
+    void issuesDelegatedCertificateDespiteBlockedPort53AndBusyAcmeServer() throws Exception {
+        homelab.setFault(SimulatedFault.DNS_PORT_BLOCKED, true);
+        homelab.setFault(SimulatedFault.ACME_BUSY, true);
+        ClusterDraft draft = withCertificates(withRoute53()
+                .platform()
+                .certificates()
+                .withDomain("delegated.example.com")
+                .withDns01(new ClusterDraft.Dns01("acme.home.example.com", "true")));
+        assertEquals(RunEvent.Outcome.READY, apply(draft), this::describeFailures);
+        assertTrue(pollResults("cluster/certificate").toString().contains("acme-busy"));
+        assertTrue(objects()
+                .get(CertManagerManifests.CONTROLLER)
+                .orElseThrow()
+                .content()
+                .toString()
+                .contains("--dns01-recursive-nameservers=https://1.1.1.1/dns-query,"));
+
+        assertEquals(RunEvent.Outcome.READY, apply(draft), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+    }
+
+    @Test
     void reportsRateLimitWithResetTimeAndResumes() throws Exception {
         homelab.setFault(SimulatedFault.ACME_RATE_LIMIT, true);
         assertEquals(RunEvent.Outcome.FAILED, apply(withRoute53()));

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.dns;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -73,6 +74,31 @@ final class CloudflareApi implements DnsApi {
                 }
             }
         }
+    }
+
+    @Override
+    public List<String> listAddressRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        return requireSuccess(
+                        rest.get(
+                                "/zones/" + zone.id() + "/dns_records?per_page=100&name=" + RestClient.urlEncode(name)),
+                        "DNS:Read",
+                        name)
+                .body()
+                .path("result")
+                .valueStream()
+                .filter(record -> ADDRESS_TYPES.contains(record.path("type").asText()))
+                .map(record -> record.path("type").asText() + " "
+                        + record.path("content").asText())
+                .toList();
+    }
+
+    @Override
+    public void createAddressRecord(DnsZone zone, String name, Ipv4 address)
+            throws ProblemException, InterruptedException {
+        // Cloudflare's proxy cannot reach a private address.
+        Map<String, Object> record =
+                Map.of("type", "A", "name", name, "content", address.toString(), "ttl", ADDRESS_TTL, "proxied", false);
+        requireSuccess(rest.post("/zones/" + zone.id() + "/dns_records", record), "DNS:Edit", name);
     }
 
     private List<TxtRecord> records(DnsZone zone, String name) throws ProblemException, InterruptedException {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.dns;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +72,31 @@ final class DigitalOceanApi implements DnsApi {
                 }
             }
         }
+    }
+
+    @Override
+    public List<String> listAddressRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        return requireSuccess(
+                        rest.get("/domains/" + zone.name() + "/records?per_page=" + PAGE_SIZE + "&name="
+                                + RestClient.urlEncode(name)),
+                        "domain:read",
+                        name)
+                .body()
+                .path("domain_records")
+                .valueStream()
+                .filter(record -> record.path("name").asText().equals(relativeName(zone, name))
+                        && ADDRESS_TYPES.contains(record.path("type").asText()))
+                .map(record ->
+                        record.path("type").asText() + " " + record.path("data").asText())
+                .toList();
+    }
+
+    @Override
+    public void createAddressRecord(DnsZone zone, String name, Ipv4 address)
+            throws ProblemException, InterruptedException {
+        Map<String, Object> record =
+                Map.of("type", "A", "name", relativeName(zone, name), "data", address.toString(), "ttl", ADDRESS_TTL);
+        requireSuccess(rest.post("/domains/" + zone.name() + "/records", record), "domain:create", name);
     }
 
     private List<TxtRecord> records(DnsZone zone, String name) throws ProblemException, InterruptedException {

@@ -2,15 +2,24 @@
 package dev.hearth.adapter.dns;
 
 import dev.hearth.adapter.dns.DelegationWalker.ZoneCut;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsLookup;
+import dev.hearth.port.DnsLookup.NameServer;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.xbill.DNS.CAARecord;
 import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.Flags;
@@ -26,13 +35,18 @@ public final class DnsJavaLookup implements DnsLookup {
     private final SystemResolvers resolvers;
     private final DelegationWalker delegationWalker;
     private final InetSocketAddress publicResolver;
+    private final List<URI> httpsResolvers;
 
     public DnsJavaLookup() {
-        this(DnsClientConfig.forWorkstation(), Duration.ofSeconds(3));
+        this(
+                DnsClientConfig.forWorkstation(),
+                Duration.ofSeconds(3),
+                Dns01Options.HTTPS_RESOLVERS.stream().map(URI::create).toList());
     }
 
     /** Creates an instance with custom servers, for tests. */
-    DnsJavaLookup(DnsClientConfig config, Duration timeout) {
+    DnsJavaLookup(DnsClientConfig config, Duration timeout, List<URI> httpsResolvers) {
+        this.httpsResolvers = List.copyOf(httpsResolvers);
         this.client = new DnsClient(timeout);
         this.resolvers = new SystemResolvers(config, client);
         this.delegationWalker = new DelegationWalker(config, client, resolvers);
@@ -54,9 +68,19 @@ public final class DnsJavaLookup implements DnsLookup {
 
     @Override
     public List<String> queryTxt(NameServer server, String name) throws ProblemException, InterruptedException {
+        return Rfc2136Api.txtValues(queryAuthoritative(server, name, Type.TXT));
+    }
+
+    @Override
+    public List<Ipv4> queryAddresses(NameServer server, String name) throws ProblemException, InterruptedException {
+        return SystemResolvers.addresses(queryAuthoritative(server, name, Type.A), Section.ANSWER);
+    }
+
+    private Message queryAuthoritative(NameServer server, String name, int type)
+            throws ProblemException, InterruptedException {
         Message response;
         try {
-            response = client.query(delegationWalker.socketAddress(server), DnsClient.parseName(name), Type.TXT, false);
+            response = client.query(delegationWalker.socketAddress(server), DnsClient.parseName(name), type, false);
         } catch (IOException e) {
             throw HttpDnsProvider.failed(server.name(), e);
         }
@@ -69,7 +93,41 @@ public final class DnsJavaLookup implements DnsLookup {
                             Rcode.string(response.getRcode()) + (usable ? ", without authority (AA)" : ""))
                     .asException();
         }
-        return Rfc2136Api.txtValues(response);
+        return response;
+    }
+
+    @Override
+    public Optional<String> findCname(String name) throws ProblemException, InterruptedException {
+        Name fullName = DnsClient.parseName(name);
+        return cnameTarget(
+                delegationWalker.query(delegationWalker.walk(fullName).getLast(), fullName, Type.CNAME), fullName);
+    }
+
+    static Optional<String> cnameTarget(Message response, Name name) {
+        return response.getSection(Section.ANSWER).stream()
+                .filter(record ->
+                        record instanceof CNAMERecord && record.getName().equals(name))
+                .map(record -> DnsClient.withoutTrailingDot(
+                        ((CNAMERecord) record).getTarget().canonicalize()))
+                .findFirst();
+    }
+
+    @Override
+    public List<Ipv4> resolveAddresses(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name))
+                    .filter(Inet4Address.class::isInstance)
+                    .map(address -> Ipv4.of(address.getHostAddress()))
+                    .distinct()
+                    .toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public DnsLookup overHttps() {
+        return new DnsOverHttpsLookup(httpsResolvers, this);
     }
 
     @Override
@@ -115,11 +173,14 @@ public final class DnsJavaLookup implements DnsLookup {
                 .orElseThrow();
         Message response = delegationWalker.query(closest, level, Type.CAA);
         boolean alias = response.getSection(Section.ANSWER).stream().anyMatch(CNAMERecord.class::isInstance);
-        return (alias ? resolvers.query(level, Type.CAA).orElse(response) : response)
-                .getSection(Section.ANSWER).stream()
-                        .filter(CAARecord.class::isInstance)
-                        .map(CAARecord.class::cast)
-                        .map(record -> record.getTag() + " \"" + record.getValue() + "\"")
-                        .toList();
+        return caaValues(alias ? resolvers.query(level, Type.CAA).orElse(response) : response);
+    }
+
+    static List<String> caaValues(Message response) {
+        return response.getSection(Section.ANSWER).stream()
+                .filter(CAARecord.class::isInstance)
+                .map(CAARecord.class::cast)
+                .map(record -> record.getTag() + " \"" + record.getValue() + "\"")
+                .toList();
     }
 }

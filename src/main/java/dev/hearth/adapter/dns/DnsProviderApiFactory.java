@@ -44,6 +44,7 @@ public final class DnsProviderApiFactory implements DnsApiFactory {
                         endpoints.route53(),
                         rateLimitRetry);
             case DnsProvider.TokenProvider account -> openTokenApi(account, credential);
+            case DnsProvider.AcmeDns account -> new AcmeDnsApi(account, credential, rateLimitRetry);
             case DnsProvider.Rfc2136 server -> new Rfc2136Api(server, credential);
         };
     }

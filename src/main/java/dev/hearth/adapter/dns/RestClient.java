@@ -21,14 +21,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** A JSON-over-HTTP client that authenticates with a bearer token. */
+/** A JSON-over-HTTP client that authenticates with request headers, by default a bearer token. */
 final class RestClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private final URI base;
-    private final Secret token;
+    /** Evaluated for every request, so that the secret is not retained as a string. */
+    private final Supplier<Map<String, String>> authentication;
+
     private final HttpDnsProvider provider;
     private final RateLimitRetry rateLimitRetry;
     private final HttpClient client;
@@ -45,9 +48,26 @@ final class RestClient implements AutoCloseable {
      *     response starts
      */
     RestClient(URI base, Secret token, HttpDnsProvider provider, RateLimitRetry rateLimitRetry, Duration timeout) {
+        this(base, () -> Map.of("Authorization", "Bearer " + token.revealText()), provider, rateLimitRetry, timeout);
+    }
+
+    static RestClient withHeaders(
+            URI base,
+            Supplier<Map<String, String>> authentication,
+            HttpDnsProvider provider,
+            RateLimitRetry rateLimitRetry) {
+        return new RestClient(base, authentication, provider, rateLimitRetry, REQUEST_TIMEOUT);
+    }
+
+    private RestClient(
+            URI base,
+            Supplier<Map<String, String>> authentication,
+            HttpDnsProvider provider,
+            RateLimitRetry rateLimitRetry,
+            Duration timeout) {
         this.timeout = timeout;
         this.base = base;
-        this.token = token;
+        this.authentication = authentication;
         this.provider = provider;
         this.rateLimitRetry = rateLimitRetry;
         this.client = HttpClient.newBuilder()
@@ -92,10 +112,11 @@ final class RestClient implements AutoCloseable {
     }
 
     private HttpRequest.Builder newRequest(String path) {
-        return HttpRequest.newBuilder(URI.create(base + path))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                 .header("Accept", "application/json")
-                .header("User-Agent", "hearth")
-                .header("Authorization", "Bearer " + token.revealText());
+                .header("User-Agent", "hearth");
+        authentication.get().forEach(request::header);
+        return request;
     }
 
     /** Sends the request. Status 429 and 5xx become problems here, and the caller interprets all others. */

@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.dns;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -110,6 +115,33 @@ final class Rfc2136Api implements DnsApi {
     public void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
         Update update = new Update(DnsClient.parseName(zone.name()));
         update.delete(newTxtRecord(name, value));
+        checkUpdateResponse(send(update, name), name);
+    }
+
+    @Override
+    public List<String> listAddressRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        Name owner = DnsClient.parseName(name);
+        List<Record> answers = new ArrayList<>();
+        for (int type : new int[] {Type.A, Type.AAAA}) {
+            Message query = DnsClient.newQuery(owner, type);
+            query.getHeader().unsetFlag(Flags.RD);
+            answers.addAll(send(query, name).getSection(Section.ANSWER));
+        }
+        return answers.stream()
+                .filter(record -> record.getName().equals(owner))
+                .map(record -> Type.string(record.getType()) + " " + record.rdataToString())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public void createAddressRecord(DnsZone zone, String name, Ipv4 address)
+            throws ProblemException, InterruptedException {
+        Name owner = DnsClient.parseName(name);
+        Update update = new Update(DnsClient.parseName(zone.name()));
+        update.absent(owner, Type.A);
+        update.absent(owner, Type.CNAME);
+        update.add(new ARecord(owner, DClass.IN, ADDRESS_TTL, Inet4Address.ofLiteral(address.toString())));
         checkUpdateResponse(send(update, name), name);
     }
 

@@ -2,10 +2,12 @@
 package dev.hearth.adapter.dns;
 
 import dev.hearth.adapter.TrustManagers;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,6 +164,44 @@ final class Route53Api implements DnsApi {
                 remaining.isEmpty()
                         ? existing.get()
                         : txtRecordSet(name, existing.get().ttl(), remaining));
+    }
+
+    @Override
+    public List<String> listAddressRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        // The listing starts at the name, and shows an asterisk as an octal escape.
+        return call(
+                        name,
+                        route53 -> route53.listResourceRecordSets(request -> request.hostedZoneId(zone.id())
+                                .startRecordName(name + ".")
+                                .maxItems("100")))
+                .resourceRecordSets()
+                .stream()
+                .filter(recordSet -> ADDRESS_TYPES.contains(recordSet.typeAsString())
+                        && withoutTrailingDot(recordSet.name())
+                                .replace("\\052", "*")
+                                .equalsIgnoreCase(name))
+                .flatMap(recordSet -> (recordSet.aliasTarget() == null
+                                ? values(recordSet).stream()
+                                : Stream.of(recordSet.aliasTarget().dnsName()))
+                        .map(value -> recordSet.typeAsString() + " " + value))
+                .toList();
+    }
+
+    @Override
+    public void createAddressRecord(DnsZone zone, String name, Ipv4 address)
+            throws ProblemException, InterruptedException {
+        // Unlike UPSERT, CREATE fails if the record set exists.
+        applyChange(
+                zone,
+                ChangeAction.CREATE,
+                ResourceRecordSet.builder()
+                        .name(name + ".")
+                        .type(RRType.A)
+                        .ttl((long) ADDRESS_TTL)
+                        .resourceRecords(ResourceRecord.builder()
+                                .value(address.toString())
+                                .build())
+                        .build());
     }
 
     private void applyChange(DnsZone zone, ChangeAction action, ResourceRecordSet recordSet)

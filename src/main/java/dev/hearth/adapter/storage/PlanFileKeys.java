@@ -37,7 +37,9 @@ final class PlanFileKeys {
     static final List<String> NODE = List.of("name", "host", "address", "role", "interface", "ssh", "adopted");
     static final List<String> ADVANCED =
             List.of("mirror", "releases", "order", "registries", "acme-staging", "acme-production", "acme-ca");
-    static final List<String> CERTIFICATES = List.of("domain", "email", "provider", "route53", "rfc2136");
+    static final List<String> CERTIFICATES = List.of(
+            "domain", "email", "provider", "route53", "rfc2136", "acme-dns", "challenge-cname", "dns-over-https");
+    static final List<String> ACME_DNS = List.of("server", "username");
     static final List<String> ROUTE53 = List.of("access-key-id", "zone", "region");
     static final List<String> RFC2136 = List.of("server", "key-name", "algorithm");
     static final List<String> GIT = List.of("kind", "place", "branch", "key", "user", "ca");

@@ -127,6 +127,10 @@ final class PlanFileWriter {
                 keys,
                 "rfc2136",
                 scalarMapping(PlanFileKeys.RFC2136, rfc2136.server(), rfc2136.keyName(), rfc2136.algorithm()));
+        ClusterDraft.AcmeDns acmeDns = certificates.acmeDns();
+        put(keys, "acme-dns", scalarMapping(PlanFileKeys.ACME_DNS, acmeDns.server(), acmeDns.username()));
+        put(keys, "challenge-cname", certificates.dns01().challengeCname());
+        put(keys, "dns-over-https", certificates.dns01().dnsOverHttps());
         return mapping(keys);
     }
 

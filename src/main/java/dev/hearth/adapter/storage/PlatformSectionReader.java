@@ -34,11 +34,14 @@ final class PlatformSectionReader {
     private static ClusterDraft.Certificates readCertificates(PlanFileSection section) {
         PlanFileSection route53 = section.section("route53", PlanFileKeys.ROUTE53);
         PlanFileSection rfc2136 = section.section("rfc2136", PlanFileKeys.RFC2136);
+        PlanFileSection acmeDns = section.section("acme-dns", PlanFileKeys.ACME_DNS);
         return new ClusterDraft.Certificates(
                 section.text("domain"),
                 section.text("email"),
                 section.text("provider"),
                 new ClusterDraft.Route53(route53.text("access-key-id"), route53.text("zone"), route53.text("region")),
-                new ClusterDraft.Rfc2136(rfc2136.text("server"), rfc2136.text("key-name"), rfc2136.text("algorithm")));
+                new ClusterDraft.Rfc2136(rfc2136.text("server"), rfc2136.text("key-name"), rfc2136.text("algorithm")),
+                new ClusterDraft.AcmeDns(acmeDns.text("server"), acmeDns.text("username")),
+                new ClusterDraft.Dns01(section.text("challenge-cname"), section.text("dns-over-https")));
     }
 }

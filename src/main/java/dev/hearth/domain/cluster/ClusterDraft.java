@@ -239,11 +239,66 @@ public record ClusterDraft(
      * @param provider {@code private-ca}, {@code route53}, {@code cloudflare}, {@code digitalocean} or {@code rfc2136};
      *     empty means private-ca
      */
-    public record Certificates(String domain, String email, String provider, Route53 route53, Rfc2136 rfc2136) {
+    public record Certificates(
+            String domain,
+            String email,
+            String provider,
+            Route53 route53,
+            Rfc2136 rfc2136,
+            AcmeDns acmeDns,
+            Dns01 dns01) {
+        /** Creates settings without acme-dns and with the default DNS-01 options. */
+        public Certificates(String domain, String email, String provider, Route53 route53, Rfc2136 rfc2136) {
+            this(domain, email, provider, route53, rfc2136, new AcmeDns("", ""), new Dns01("", ""));
+        }
+
         public static Certificates empty() {
             return new Certificates("", "", "", Route53.empty(), Rfc2136.empty());
         }
+
+        public Certificates withDomain(String value) {
+            return new Certificates(value, email, provider, route53, rfc2136, acmeDns, dns01);
+        }
+
+        public Certificates withEmail(String value) {
+            return new Certificates(domain, value, provider, route53, rfc2136, acmeDns, dns01);
+        }
+
+        public Certificates withProvider(String value) {
+            return new Certificates(domain, email, value, route53, rfc2136, acmeDns, dns01);
+        }
+
+        public Certificates withRoute53(Route53 value) {
+            return new Certificates(domain, email, provider, value, rfc2136, acmeDns, dns01);
+        }
+
+        public Certificates withRfc2136(Rfc2136 value) {
+            return new Certificates(domain, email, provider, route53, value, acmeDns, dns01);
+        }
+
+        public Certificates withAcmeDns(AcmeDns value) {
+            return new Certificates(domain, email, provider, route53, rfc2136, value, dns01);
+        }
+
+        public Certificates withDns01(Dns01 value) {
+            return new Certificates(domain, email, provider, route53, rfc2136, acmeDns, value);
+        }
     }
+
+    /**
+     * acme-dns settings.
+     *
+     * @param server the URL of the API
+     */
+    public record AcmeDns(String server, String username) {}
+
+    /**
+     * Options for the DNS-01 challenge.
+     *
+     * @param challengeCname the target of the CNAME record at {@code _acme-challenge}; empty for no delegation
+     * @param dnsOverHttps {@code true} or {@code false}; empty means false
+     */
+    public record Dns01(String challengeCname, String dnsOverHttps) {}
 
     /**
      * Amazon Route 53 settings.

@@ -112,6 +112,19 @@ final class FieldValidators {
                 .filter(name -> name.contains("."));
     }
 
+    /** Validates the name of a DNS record. Unlike a host name, it may contain underscores. */
+    static Optional<String> recordName(String text) {
+        String name = text.toLowerCase(Locale.ROOT).replaceFirst("[.]$", "");
+        return domain(name.replace('_', 'x'))
+                .filter(name.replace('_', 'x')::equals)
+                .map(valid -> name);
+    }
+
+    static Optional<String> uuid(String text) {
+        return Optional.of(text.toLowerCase(Locale.ROOT))
+                .filter(value -> value.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"));
+    }
+
     /**
      * Validates an email address as ACME servers accept it: a single @ followed by a domain. RFC 5321 allows more
      * forms, which are not used in practice.

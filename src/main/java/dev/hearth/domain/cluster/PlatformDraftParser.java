@@ -4,6 +4,7 @@ package dev.hearth.domain.cluster;
 import dev.hearth.domain.input.PastedText;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
@@ -80,7 +81,7 @@ final class PlatformDraftParser {
     private Optional<CertificateSource> parseCertificates() {
         ClusterDraft.Certificates certificates = input.certificates();
         String[] knownIds = Stream.concat(
-                        Stream.of("private-ca", DnsProvider.Route53.ID, DnsProvider.Rfc2136.ID),
+                        Stream.of("private-ca", DnsProvider.Route53.ID, DnsProvider.Rfc2136.ID, DnsProvider.AcmeDns.ID),
                         tokenProviders.stream().map(DnsProvider::id))
                 .toArray(String[]::new);
         Optional<String> kind = PastedText.isBlank(certificates.provider())
@@ -99,13 +100,26 @@ final class PlatformDraftParser {
         Optional<String> email = problems.parseOptional(
                 FieldPath.of("certificates.email"), certificates.email(), "email", FieldValidators::email);
         Optional<AcmeServers> servers = parseAcmeServers(draft.advanced().acme());
-        return parseProvider(kind, certificates)
+        Dns01Options dns01 = parseDns01(certificates.dns01(), kind.equals(DnsProvider.AcmeDns.ID));
+        return parseProvider(kind, certificates, dns01)
                 .flatMap(provider ->
-                        servers.map(acme -> new CertificateSource.Acme(email.orElse(null), provider, acme)));
+                        servers.map(acme -> new CertificateSource.Acme(email.orElse(null), provider, acme, dns01)));
     }
 
-    private Optional<DnsProvider> parseProvider(String kind, ClusterDraft.Certificates certificates) {
+    private Dns01Options parseDns01(ClusterDraft.Dns01 dns01, boolean needsCname) {
+        FieldPath field = FieldPath.of("certificates.challenge-cname");
+        Optional<String> cname = needsCname
+                ? problems.parseRequired(field, dns01.challengeCname(), "record-name", FieldValidators::recordName)
+                : problems.parseOptional(field, dns01.challengeCname(), "record-name", FieldValidators::recordName);
+        Optional<Boolean> overHttps =
+                problems.parseBoolean(FieldPath.of("certificates.dns-over-https"), dns01.dnsOverHttps());
+        return new Dns01Options(cname.orElse(null), overHttps.orElse(false));
+    }
+
+    private Optional<DnsProvider> parseProvider(
+            String kind, ClusterDraft.Certificates certificates, Dns01Options dns01) {
         return switch (kind) {
+            case DnsProvider.AcmeDns.ID -> parseAcmeDns(certificates.acmeDns(), dns01);
             case DnsProvider.Route53.ID -> parseRoute53(certificates.route53());
             case DnsProvider.Rfc2136.ID -> parseRfc2136(certificates.rfc2136());
             default ->
@@ -159,6 +173,18 @@ final class PlatformDraftParser {
                             name,
                             tsigAlgorithm);
         })));
+    }
+
+    private Optional<DnsProvider> parseAcmeDns(ClusterDraft.AcmeDns acmeDns, Dns01Options dns01) {
+        Optional<String> server = problems.parseRequired(
+                FieldPath.of("certificates.acme-dns.server"), acmeDns.server(), "http-url", FieldValidators::httpUrl);
+        Optional<String> username = problems.parseRequired(
+                FieldPath.of("certificates.acme-dns.username"),
+                acmeDns.username(),
+                "acme-dns-username",
+                FieldValidators::uuid);
+        return server.flatMap(url -> username.flatMap(user -> Optional.ofNullable(dns01.challengeCname())
+                .map(fullDomain -> new DnsProvider.AcmeDns(url.replaceFirst("/+$", ""), user, fullDomain))));
     }
 
     private Optional<AcmeServers> parseAcmeServers(ClusterDraft.Acme acme) {

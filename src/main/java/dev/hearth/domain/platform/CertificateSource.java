@@ -16,5 +16,10 @@ public sealed interface CertificateSource {
      *
      * @param email the account's email address; null for none (RFC 8555 does not require one)
      */
-    record Acme(@Nullable String email, DnsProvider provider, AcmeServers servers) implements CertificateSource {}
+    record Acme(@Nullable String email, DnsProvider provider, AcmeServers servers, Dns01Options dns01)
+            implements CertificateSource {
+        public Acme(@Nullable String email, DnsProvider provider, AcmeServers servers) {
+            this(email, provider, servers, Dns01Options.DEFAULT);
+        }
+    }
 }

@@ -196,4 +196,40 @@ public sealed interface DnsProvider {
                     + algorithm.name() + "]";
         }
     }
+
+    /**
+     * An account on an acme-dns server, which can only set the TXT record of one name. The secret is the account's
+     * password.
+     *
+     * @param server the URL of the API, without a trailing slash
+     * @param fullDomain the name of the account's TXT record
+     */
+    record AcmeDns(String server, String username, String fullDomain) implements DnsProvider {
+        public static final String ID = "acme-dns";
+
+        /** Returns the label by which the API identifies the account's record. */
+        public String subdomain() {
+            return fullDomain.substring(0, fullDomain.indexOf('.'));
+        }
+
+        @Override
+        public String id() {
+            return ID;
+        }
+
+        @Override
+        public String title() {
+            return ID;
+        }
+
+        @Override
+        public String credentialsUrl() {
+            return server;
+        }
+
+        @Override
+        public String storedSettings() {
+            return "AcmeDns[server=" + server + ", username=" + username + "]";
+        }
+    }
 }

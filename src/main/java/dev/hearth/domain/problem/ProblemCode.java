@@ -432,6 +432,8 @@ public enum ProblemCode {
     DNS_TSIG_SECRET_WRONG,
     /** Arguments: {@code server}, {@code key} (the TSIG key name), {@code name} (the record to update). */
     DNS_TSIG_REFUSED,
+    /** Arguments: {@code server} (the URL of the acme-dns API). */
+    ACME_DNS_UNAUTHORIZED,
     // Public DNS resolution.
     /** Arguments: {@code zone}, {@code found} (the closest delegated parent zone). */
     DNS_NOT_DELEGATED,
@@ -447,6 +449,26 @@ public enum ProblemCode {
     DNS_SPLIT_HORIZON,
     /** Arguments: {@code domain}, {@code authority} (the CA), {@code found} (the result of the CAA check). */
     DNS_CAA_FORBIDS,
+    /** Arguments: {@code name} (the challenge record), {@code found} (the target of its CNAME record). */
+    DNS_CHALLENGE_CNAME,
+    /**
+     * Arguments: {@code name} (the challenge record), {@code found} and {@code required} (targets of a CNAME record).
+     */
+    DNS_CHALLENGE_CNAME_MISMATCH,
+    /** Arguments: {@code server} (the name servers that could not be queried). */
+    DNS_PORT_BLOCKED,
+    // The wildcard record. All have the arguments "name" (the wildcard) and "address" (the ingress IP).
+    DNS_RECORD_UNMANAGED,
+    /** Further arguments: {@code provider}. */
+    DNS_RECORD_FORBIDDEN,
+    /** Further arguments: {@code found} (the existing records). */
+    DNS_RECORD_EXISTS,
+    /** Further arguments: {@code host}, {@code found} (the addresses to which it resolves). */
+    DNS_NAME_UNRESOLVED,
+    /** Further arguments: {@code host}. */
+    DNS_NAME_CACHED,
+    /** Further arguments: {@code domain}. */
+    DNS_REBIND_PROTECTION,
 
     // Certificates. The "server" argument is the ACME directory.
     /**

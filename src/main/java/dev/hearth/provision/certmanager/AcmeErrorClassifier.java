@@ -2,6 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.platform.CertificateSource.Acme;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -212,7 +213,7 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
     }
 
     private String challengeName() {
-        return "_acme-challenge." + domain;
+        return Objects.requireNonNullElse(acme.dns01().challengeCname(), Dns01Options.challengeName(domain));
     }
 
     private String credentialLabel() {

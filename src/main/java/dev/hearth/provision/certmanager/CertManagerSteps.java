@@ -10,6 +10,7 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.CertificateSource.Acme;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
@@ -89,6 +90,12 @@ final class CertManagerSteps {
         steps.add(new ApplyManifestsStep(
                 install,
                 upstream.toCustomizedSource(context -> {
+                    if (platform.certificates() instanceof Acme acme
+                            && acme.dns01().dnsOverHttps()) {
+                        return new UpstreamManifests.Customization(
+                                Dns01Options.HTTPS_RESOLVERS,
+                                files -> CertManagerManifests.installWithDnsOverHttps(files.getFirst()));
+                    }
                     boolean usePublicResolvers = context.find(PlatformOutputKeys.USE_PUBLIC_RESOLVERS)
                             .orElse(isPublicCa);
                     return new UpstreamManifests.Customization(
@@ -151,9 +158,7 @@ final class CertManagerSteps {
                 prepend(
                         AcmeIssuerManifests.staging(acme),
                         CertManagerManifests.staging(
-                                platform,
-                                AcmeIssuerManifests.STAGING,
-                                AcmeIssuerManifests.solverIdentity(acme.provider()))),
+                                platform, AcmeIssuerManifests.STAGING, AcmeIssuerManifests.solverIdentity(acme))),
                 AcmeIssuerManifests.STAGING,
                 CertManagerManifests.STAGING,
                 CertManagerManifests.STAGING_SECRET,
@@ -172,7 +177,12 @@ final class CertManagerSteps {
                         platform.domain(), acme, acme.servers().production())),
                 weeklyLimit);
         steps.add(new SealDnsCredentialStep(
-                credential, acme.provider(), services.recoveryStorage().secrets(), spec, ports));
+                credential,
+                acme.provider(),
+                platform.domain(),
+                services.recoveryStorage().secrets(),
+                spec,
+                ports));
         steps.add(new IssueCertificateStep(staging, stagingCertificate, spec, ports));
         steps.add(new IssueCertificateStep(production, servedCertificate, spec, ports));
         return steps;

@@ -4,7 +4,7 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.CertManagerManifests;
@@ -26,14 +26,16 @@ record DnsTestResultFromCluster(ClusterSpec spec, StepPorts ports) {
      * @param credential empty in a dry run without a credential, in which case only the domain and provider settings
      *     are compared
      */
-    Optional<TestResult> find(StepContext context, String domain, DnsProvider provider, Optional<Secret> credential)
+    Optional<TestResult> find(
+            StepContext context, String domain, CertificateSource.Acme acme, Optional<Secret> credential)
             throws InterruptedException {
         return new ExistingClusterReader(spec, ports).query(context, objects -> {
             Optional<LiveObject> certificate =
-                    objects.get(CertManagerManifests.STAGING).filter(found -> confirms(found, domain, provider));
+                    objects.get(CertManagerManifests.STAGING).filter(found -> confirms(found, domain, acme));
             Optional<LiveObject> controller = objects.get(CertManagerManifests.CONTROLLER);
             boolean sameCredential = objects.get(AcmeIssuerManifests.CREDENTIAL)
-                    .filter(found -> SealDnsCredentialStep.containsCredential(found, provider, credential))
+                    .filter(found ->
+                            SealDnsCredentialStep.containsCredential(found, acme.provider(), domain, credential))
                     .isPresent();
             return sameCredential && certificate.isPresent()
                     ? controller.map(found -> new TestResult(
@@ -43,9 +45,9 @@ record DnsTestResultFromCluster(ClusterSpec spec, StepPorts ports) {
         });
     }
 
-    private static boolean confirms(LiveObject certificate, String domain, DnsProvider provider) {
+    private static boolean confirms(LiveObject certificate, String domain, CertificateSource.Acme acme) {
         return certificate.stringMap("spec").getOrDefault("dnsNames", "").equals("[*." + domain + "]")
-                && AcmeIssuerManifests.solverIdentity(provider)
+                && AcmeIssuerManifests.solverIdentity(acme)
                         .equals(certificate
                                 .stringMap("metadata", "annotations")
                                 .get(CertManagerManifests.SOLVER_ANNOTATION))

@@ -36,21 +36,30 @@ import java.util.Optional;
 final class SealDnsCredentialStep implements Step, ScriptExportable {
     private final ApplyManifestsStep delegate;
     private final DnsProvider provider;
+    private final String domain;
     private final SecretStore secrets;
     private final ClusterSpec spec;
     private final StepPorts ports;
 
-    SealDnsCredentialStep(StepInfo info, DnsProvider provider, SecretStore secrets, ClusterSpec spec, StepPorts ports) {
+    SealDnsCredentialStep(
+            StepInfo info,
+            DnsProvider provider,
+            String domain,
+            SecretStore secrets,
+            ClusterSpec spec,
+            StepPorts ports) {
         this.delegate = SecretSealing.step(
                 info,
-                desiredSecret(provider, Secret.of("")).ref(),
+                desiredSecret(provider, domain, Secret.of("")).ref(),
                 context -> desiredSecret(
                         provider,
+                        domain,
                         secrets.find(SecretRef.dnsCredential())
                                 .orElseThrow(() -> missingCredential(provider).asException())),
                 spec,
                 ports);
         this.provider = provider;
+        this.domain = domain;
         this.secrets = secrets;
         this.spec = spec;
         this.ports = ports;
@@ -65,7 +74,7 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
     public List<PlannedChange> plannedChanges() {
         return List.of(new PlannedChange(
                 PlannedChange.Verb.CREATE,
-                desiredSecret(provider, Secret.of("")).ref().toString(),
+                desiredSecret(provider, domain, Secret.of("")).ref().toString(),
                 "cluster"));
     }
 
@@ -73,14 +82,14 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Optional<Secret> credential = secrets.find(SecretRef.dnsCredential());
         KubernetesObjects objects = ports.openApiAtVip(spec, context).objects();
-        SealedSecretSpec desired = desiredSecret(provider, credential.orElse(Secret.of("")));
+        SealedSecretSpec desired = desiredSecret(provider, domain, credential.orElse(Secret.of("")));
         boolean synced = objects.get(desired.ref())
                 .flatMap(object -> object.condition("Synced"))
                 .filter(LiveObject.Condition::isTrue)
                 .isPresent();
         Optional<LiveObject> unsealed = objects.get(desired.secretRef());
-        boolean matches = unsealed.filter(
-                        object -> containsCredential(object, provider, secrets.findEntered(SecretRef.dnsCredential())))
+        boolean matches = unsealed.filter(object ->
+                        containsCredential(object, provider, domain, secrets.findEntered(SecretRef.dnsCredential())))
                 .isPresent();
         if (synced && matches) {
             return ProbeResult.satisfied(
@@ -93,8 +102,10 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
      * Returns whether the cluster's Secret contains the entered credential. If the user has not entered one, any value
      * under the expected key is accepted, because the credential may have been rotated in the cluster.
      */
-    static boolean containsCredential(LiveObject object, DnsProvider provider, Optional<Secret> entered) {
-        return entered.map(credential -> desiredSecret(provider, credential).matchesSecret(object))
+    static boolean containsCredential(
+            LiveObject object, DnsProvider provider, String domain, Optional<Secret> entered) {
+        return entered.map(credential ->
+                        desiredSecret(provider, domain, credential).matchesSecret(object))
                 .orElseGet(() -> object.stringMap("data").containsKey(AcmeIssuerManifests.credentialKey(provider)));
     }
 
@@ -108,7 +119,12 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
         script.line("  "
                 + ShellQuoting.quoteIfNeeded(
                         "ask", "dns_credential", "DNS API token or secret key for " + provider.title()));
-        script.line("  printf %s \"$dns_credential\" | "
+        DnsCredentialFormat format = DnsCredentialFormat.of(provider, domain);
+        String value = format.isPlain()
+                ? "\"$dns_credential\""
+                : ShellQuoting.quoteIfNeeded(format.prefix()) + "\"$dns_credential\""
+                        + ShellQuoting.quoteIfNeeded(format.suffix());
+        script.line("  printf %s " + value + " | "
                 + ShellQuoting.quoteIfNeeded("secret", namespace, name, AcmeIssuerManifests.credentialKey(provider)));
         script.line("fi");
         script.markIncomplete();
@@ -119,11 +135,13 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
         delegate.apply(context);
     }
 
-    private static SealedSecretSpec desiredSecret(DnsProvider provider, Secret credential) {
+    private static SealedSecretSpec desiredSecret(DnsProvider provider, String domain, Secret credential) {
         return SealedSecretSpec.strict(
                 AcmeIssuerManifests.CREDENTIAL.namespace(),
                 AcmeIssuerManifests.CREDENTIAL.name(),
-                Map.of(AcmeIssuerManifests.credentialKey(provider), credential));
+                Map.of(
+                        AcmeIssuerManifests.credentialKey(provider),
+                        DnsCredentialFormat.of(provider, domain).wrap(credential)));
     }
 
     private static Problem missingCredential(DnsProvider provider) {

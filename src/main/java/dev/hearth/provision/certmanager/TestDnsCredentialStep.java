@@ -62,7 +62,7 @@ final class TestDnsCredentialStep implements Step {
         this.secrets = services.recoveryStorage().secrets();
         this.results = new DnsTestResultStore(
                 services.recoveryStorage().folder().resolve("dns-rehearsal.properties"),
-                domain + " " + acme.provider().storedSettings());
+                domain + " " + acme.provider().storedSettings() + acme.dns01().identitySuffix());
         this.clusterEvidence = new DnsTestResultFromCluster(spec, ports);
     }
 
@@ -98,8 +98,7 @@ final class TestDnsCredentialStep implements Step {
         Optional<Secret> credential = secrets.find(SecretRef.dnsCredential());
         Optional<DnsTestResultStore.TestResult> result = results.find(credential);
         if (result.isEmpty()) {
-            result = clusterEvidence.find(
-                    context, domain, acme.provider(), secrets.findEntered(SecretRef.dnsCredential()));
+            result = clusterEvidence.find(context, domain, acme, secrets.findEntered(SecretRef.dnsCredential()));
         }
         if (result.isPresent()) {
             return new ProbeResult.Satisfied(
@@ -124,7 +123,8 @@ final class TestDnsCredentialStep implements Step {
                         domain,
                         acme.servers().caaIdentifier().orElse(null),
                         TIMEOUT,
-                        POLL_INTERVAL),
+                        POLL_INTERVAL,
+                        acme.dns01()),
                 (observations, elapsed) -> context.reportProgress(
                         (double) observations.stream()
                                         .filter(ServerPropagation::isVisible)
@@ -148,7 +148,7 @@ final class TestDnsCredentialStep implements Step {
     }
 
     private String recordName() {
-        return DnsCredentialTester.LABEL + "." + domain;
+        return DnsCredentialTester.testRecordName(acme.provider(), domain, acme.dns01());
     }
 
     private Problem missingCredential() {

@@ -7,9 +7,11 @@ import dev.hearth.port.DnsLookup.NameServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,14 @@ public final class SimulatedDnsRecords {
     public static final NameServer SECONDARY_SERVER = new NameServer("ns2.provider.example", Ipv4.of("203.0.113.54"));
     private static final Map<NameServer, Duration> PROPAGATION_DELAYS =
             Map.of(PRIMARY_SERVER, Duration.ofSeconds(2), SECONDARY_SERVER, Duration.ofSeconds(5));
+    /** One domain delegates its DNS-01 challenge, so that delegation can be tried in Practice mode. */
+    private static final Map<String, String> CNAMES =
+            Map.of("_acme-challenge.delegated.example.com", "acme.home.example.com");
+
     private final List<TxtRecord> records = new ArrayList<>();
+    private final Map<String, AddressRecord> addresses = new HashMap<>();
+
+    private record AddressRecord(Ipv4 address, Instant added) {}
 
     private static final class TxtRecord {
         private final String name;
@@ -73,5 +82,29 @@ public final class SimulatedDnsRecords {
     public List<String> txtValues(NameServer server, String name, Instant now) {
         Duration delay = PROPAGATION_DELAYS.get(server);
         return delay == null ? List.of() : txtValues(name, now.minus(delay));
+    }
+
+    public static Optional<String> cname(String name) {
+        return Optional.ofNullable(CNAMES.get(name));
+    }
+
+    public void addAddress(String name, Ipv4 address, Instant now) {
+        addresses.putIfAbsent(name, new AddressRecord(address, now));
+    }
+
+    /** Returns the A record that the provider has for exactly this name. */
+    public Optional<Ipv4> address(String name) {
+        return Optional.ofNullable(addresses.get(name)).map(AddressRecord::address);
+    }
+
+    /** Returns the server's answer for a host name, from the name's own record or from a wildcard. */
+    public List<Ipv4> addresses(NameServer server, String host, Instant now) {
+        Instant propagated = now.minus(PROPAGATION_DELAYS.getOrDefault(server, Duration.ZERO));
+        return Stream.of(host, "*" + host.substring(host.indexOf('.')))
+                .flatMap(name -> Stream.ofNullable(addresses.get(name)))
+                .filter(record -> !record.added().isAfter(propagated))
+                .map(AddressRecord::address)
+                .limit(1)
+                .toList();
     }
 }

@@ -29,8 +29,13 @@ public final class FaultScenarios {
      */
     public static Optional<FieldPath> relatedField(SimulatedFault fault) {
         return switch (fault) {
-            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT ->
-                Optional.of(FieldPath.of("certificates.provider"));
+            case DNS_KEY_READ_ONLY,
+                    DNS_KEY_TXT_ONLY,
+                    DNS_REBIND_PROTECTION,
+                    DNS_PORT_BLOCKED,
+                    SPLIT_HORIZON,
+                    ACME_BUSY,
+                    ACME_RATE_LIMIT -> Optional.of(FieldPath.of("certificates.provider"));
             case GIT_HOST_KEY_CHANGED -> Optional.of(FieldPath.of("git.place"));
             default -> Optional.empty();
         };
@@ -42,7 +47,13 @@ public final class FaultScenarios {
                 ? draft.platform()
                 : draft.platform().withScope("");
         return switch (fault) {
-            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT ->
+            case DNS_KEY_READ_ONLY,
+                    DNS_KEY_TXT_ONLY,
+                    DNS_REBIND_PROTECTION,
+                    DNS_PORT_BLOCKED,
+                    SPLIT_HORIZON,
+                    ACME_BUSY,
+                    ACME_RATE_LIMIT ->
                 draft.withPlatform(platform.withCertificates(withRoute53(platform.certificates())));
             case GIT_HOST_KEY_CHANGED -> draft.withPlatform(platform.withGit(withSshRepository(platform.git())));
             default -> draft;
@@ -65,7 +76,9 @@ public final class FaultScenarios {
                 current.email(),
                 "route53",
                 key.accessKeyId().isBlank() ? new Route53(KEY_ID, key.zone(), key.region()) : key,
-                current.rfc2136());
+                current.rfc2136(),
+                current.acmeDns(),
+                current.dns01());
     }
 
     private static Git withSshRepository(Git current) {

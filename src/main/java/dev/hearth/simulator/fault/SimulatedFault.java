@@ -38,6 +38,14 @@ public enum SimulatedFault {
     DNS_KEY_READ_ONLY,
     /** The local resolver answers for the domain itself and has none of its records. */
     SPLIT_HORIZON,
+    /** The DNS credential can change only TXT records. */
+    DNS_KEY_TXT_ONLY,
+    /** The router drops DNS answers that contain a private address. */
+    DNS_REBIND_PROTECTION,
+    /** The router blocks outbound port 53. */
+    DNS_PORT_BLOCKED,
+    /** Let's Encrypt responds with 503 Service busy to the first attempts to register an account. */
+    ACME_BUSY,
     /** The workstation's disk is full where the recovery kit is written. */
     KIT_UNWRITABLE,
     /** The workstation's keychain is locked and stays locked. */
@@ -93,6 +101,10 @@ public enum SimulatedFault {
             case UNKNOWN_K3S_ERROR -> Set.of(ProblemCode.K3S_REPEATING_ERROR);
             case DNS_KEY_READ_ONLY -> Set.of(ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
             case SPLIT_HORIZON -> Set.of(ProblemCode.DNS_SPLIT_HORIZON);
+            case DNS_KEY_TXT_ONLY -> Set.of(ProblemCode.DNS_RECORD_FORBIDDEN);
+            case DNS_REBIND_PROTECTION -> Set.of(ProblemCode.DNS_REBIND_PROTECTION);
+            case DNS_PORT_BLOCKED -> Set.of(ProblemCode.DNS_PORT_BLOCKED);
+            case ACME_BUSY -> Set.of(ProblemCode.ACME_BUSY);
             case KIT_UNWRITABLE -> Set.of(ProblemCode.KIT_UNWRITABLE);
             case KEYCHAIN_LOCKED -> Set.of(ProblemCode.KEYCHAIN_SILENT);
             case ACME_RATE_LIMIT -> Set.of(ProblemCode.ACME_RATE_LIMITED);

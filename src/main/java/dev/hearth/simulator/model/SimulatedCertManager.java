@@ -4,8 +4,10 @@ package dev.hearth.simulator.model;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.simulator.data.SimulatedDnsRecords;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,6 +25,9 @@ import java.util.Optional;
  */
 final class SimulatedCertManager {
     private static final Duration REGISTRATION_TIME = Duration.ofSeconds(2);
+    private static final Duration BUSY_TIME = Duration.ofSeconds(20);
+    private static final String BUSY_MESSAGE =
+            "Failed to register ACME account: 503 urn:ietf:params:acme:error:rateLimited: Service busy; retry later.";
     private static final Duration SIGNING_TIME = Duration.ofSeconds(2);
     /** Time from ACME order to certificate, as measured on test VMs with Route 53. */
     private static final Duration CHALLENGE_TIME = Duration.ofSeconds(60);
@@ -82,7 +87,7 @@ final class SimulatedCertManager {
                 "reason",
                 ready ? "Ready" : "Pending",
                 "message",
-                "",
+                !ready && isAcmeServerBusy(object) ? BUSY_MESSAGE : "",
                 "observedGeneration",
                 object.generation());
         return Optional.of(
@@ -138,7 +143,7 @@ final class SimulatedCertManager {
                         .forEach(each -> cluster.objectStore().forceApply(each, FIELD_MANAGER, now));
             }
         }
-        boolean validated = !acme || !world.hasFault(SimulatedFault.DNS_KEY_READ_ONLY);
+        boolean validated = !acme || canSolveChallenge(issuer.get(), order.domain());
         if (validated && !order.hasFailed(cluster) && elapsed.compareTo(acme ? CHALLENGE_TIME : SIGNING_TIME) >= 0) {
             issuanceStarts.remove(certificate.uid());
             order.remove(cluster);
@@ -152,13 +157,32 @@ final class SimulatedCertManager {
      */
     private boolean isRegistered(LiveObject issuer, Instant now) {
         boolean oldEnough = cluster.age(issuer.ref(), now)
-                .filter(age -> age.compareTo(REGISTRATION_TIME) >= 0)
+                .filter(age -> age.compareTo(isAcmeServerBusy(issuer) ? BUSY_TIME : REGISTRATION_TIME) >= 0)
                 .isPresent();
         return oldEnough
                 && issuer.text("spec", "ca", "secretName")
                         .map(name -> cluster.objects()
                                 .containsKey(new ObjectRef("v1", "Secret", CertManagerManifests.NAMESPACE, name)))
                         .orElse(true);
+    }
+
+    private boolean isAcmeServerBusy(LiveObject issuer) {
+        return world.hasFault(SimulatedFault.ACME_BUSY)
+                && issuer.text("spec", "acme", "server").isPresent();
+    }
+
+    private boolean canSolveChallenge(LiveObject issuer, String domain) {
+        List<LiveObject> solvers = issuer.items("spec", "acme", "solvers");
+        boolean followsCname = solvers.stream()
+                .anyMatch(solver -> solver.text("dns01", "cnameStrategy").isPresent()
+                        || solver.text("dns01", "acmeDNS", "host").isPresent());
+        boolean skipsSelfCheck = solvers.stream()
+                .anyMatch(solver -> solver.text("waitInsteadOfSelfCheck").isPresent());
+        return !world.hasFault(SimulatedFault.DNS_KEY_READ_ONLY)
+                && (skipsSelfCheck || !world.hasFault(SimulatedFault.DNS_PORT_BLOCKED))
+                && (followsCname
+                        || SimulatedDnsRecords.cname(Dns01Options.challengeName(domain))
+                                .isEmpty());
     }
 
     private boolean isSigned(LiveObject certificate) {

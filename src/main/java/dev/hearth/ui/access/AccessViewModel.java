@@ -2,6 +2,7 @@
 package dev.hearth.ui.access;
 
 import dev.hearth.application.ProvideClusterAccess;
+import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
@@ -32,6 +34,7 @@ public final class AccessViewModel {
     private final KubeconfigStore kubeconfigs;
     private final AdminPasswordViewModel password;
     private final AdminPasswordViewModel dashboardPassword;
+    private final DnsSetupViewModel dnsSetup;
     private final AsyncValue<Path> caExport;
     private final ObjectProperty<MergeState> mergeState = new SimpleObjectProperty<>(MergeState.UNKNOWN);
     private final StringProperty mergeMessage = new SimpleStringProperty("");
@@ -51,7 +54,12 @@ public final class AccessViewModel {
         FAILED
     }
 
-    public AccessViewModel(PageContext context, ProvideClusterAccess accessCluster, KubeconfigStore kubeconfigs) {
+    public AccessViewModel(
+            PageContext context,
+            ProvideClusterAccess accessCluster,
+            KubeconfigStore kubeconfigs,
+            Supplier<SetUpDns> dns) {
+        this.dnsSetup = new DnsSetupViewModel(dns, context.background(), context.ui());
         this.context = context;
         this.accessCluster = accessCluster;
         this.kubeconfigs = kubeconfigs;
@@ -66,6 +74,7 @@ public final class AccessViewModel {
         cluster = spec;
         password.reset();
         dashboardPassword.reset();
+        dnsSetup.reset();
         caExport.reset();
         kubeconfigPath.set("");
         mergeState.set(MergeState.UNKNOWN);
@@ -79,6 +88,10 @@ public final class AccessViewModel {
             dashboardPassword.checkStored(spec.name());
         });
         checkKubeconfig();
+    }
+
+    DnsSetupViewModel dnsSetup() {
+        return dnsSetup;
     }
 
     /** Hides a revealed password. */

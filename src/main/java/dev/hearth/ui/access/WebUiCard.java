@@ -43,6 +43,7 @@ final class WebUiCard extends VBox {
                 "h-small");
         dnsHint.setId("done-names");
         card.getChildren().addAll(dnsHint, new CopyableLine("done-hosts", webUis.hostsFileLine(address), texts));
+        card.getChildren().add(new DnsSetupPane(model.dnsSetup(), platform, address, texts));
         if (webUis.privateCa()) {
             card.getChildren()
                     .addAll(

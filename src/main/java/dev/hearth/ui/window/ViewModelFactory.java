@@ -121,7 +121,8 @@ public final class ViewModelFactory {
                 useCases.runPlan(),
                 useCases.accessCluster(),
                 useCases.watchNodes(),
-                adapters.kubeconfigs());
+                adapters.kubeconfigs(),
+                useCases::setUpDns);
     }
 
     public ClusterViewModel cluster(PageContext context, DelayScheduler delay, DoubleSupplier random) {
@@ -165,7 +166,7 @@ public final class ViewModelFactory {
         return new DashboardModels(
                 maintenance,
                 replicas,
-                new AccessViewModel(context, useCases.accessCluster(), adapters.kubeconfigs()),
+                new AccessViewModel(context, useCases.accessCluster(), adapters.kubeconfigs(), useCases::setUpDns),
                 new SealSecretViewModel(context, useCases.sealSecret()),
                 new RunHistoryViewModel(context, useCases.runPlan()),
                 changedHostKey(context));

@@ -39,7 +39,15 @@ final class FaultInjectionMenu {
                             "wrong-webhook")),
             new Group(
                     "services",
-                    List.of("dns-key-read-only", "split-horizon", "acme-rate-limit", "git-host-key-changed")),
+                    List.of(
+                            "dns-key-read-only",
+                            "dns-key-txt-only",
+                            "split-horizon",
+                            "dns-port-blocked",
+                            "dns-rebind-protection",
+                            "acme-busy",
+                            "acme-rate-limit",
+                            "git-host-key-changed")),
             new Group("computer", List.of("kit-unwritable", "keychain-locked")),
             new Group("cluster", List.of("san-missing", "service-lb-on", "sealing-key-lost", "certificates-old")));
 

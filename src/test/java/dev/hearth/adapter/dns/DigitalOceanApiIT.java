@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -149,6 +150,16 @@ class DigitalOceanApiIT {
                 .args()
                 .get("seconds"));
         assertTrue(seconds > 500 && seconds <= 600, () -> seconds + " s");
+    }
+
+    @Test
+    void createsWildcardRecordWithRelativeName() throws Exception {
+        digitalOcean
+                .on("GET /domains/example.com/records?per_page=200&name=*.home.example.com", 200, records())
+                .on("POST /domains/example.com/records", 201, "{}");
+        assertEquals(List.of(), api.listAddressRecords(ZONE, "*.home.example.com"));
+        api.createAddressRecord(ZONE, "*.home.example.com", Ipv4.of("192.168.5.201"));
+        assertTrue(digitalOcean.requests.getLast().contains("\"name\":\"*.home\""), digitalOcean.requests::toString);
     }
 
     private DnsZone add(String value) throws ProblemException, InterruptedException {

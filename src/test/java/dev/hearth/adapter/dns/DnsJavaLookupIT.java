@@ -13,6 +13,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsLookup.NameServer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,8 @@ class DnsJavaLookupIT {
         servers = new DnsJavaLookup(
                 new DnsClientConfig(
                         localResolver.port(), List.of(), "127.0.0.2", () -> List.of(localResolver.address())),
-                Duration.ofMillis(700));
+                Duration.ofMillis(700),
+                List.of());
     }
 
     @AfterEach
@@ -87,6 +89,12 @@ class DnsJavaLookupIT {
     }
 
     @Test
+    void findsCnameAtAuthoritativeServer() throws Exception {
+        assertEquals(Optional.of("elsewhere.example"), servers.findCname("alias.home.example.com"));
+        assertEquals(Optional.empty(), servers.findCname("_acme-challenge.home.example.com"));
+    }
+
+    @Test
     void fallsBackToKnownRootsWhenResolverFails() throws Exception {
         localResolver.rcode = org.xbill.DNS.Rcode.SERVFAIL;
         DnsJavaLookup withoutResolver = new DnsJavaLookup(
@@ -95,7 +103,8 @@ class DnsJavaLookupIT {
                         List.of("127.0.0.1"),
                         "127.0.0.2",
                         () -> List.of(localResolver.address())),
-                Duration.ofMillis(700));
+                Duration.ofMillis(700),
+                List.of());
         assertEquals(
                 List.of(new NameServer("ns1.example.com", Ipv4.of("127.0.0.2"))),
                 withoutResolver.findAuthoritativeServers("example.com"));

@@ -8,16 +8,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.application.SetUpDns;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.AcmeServers;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsCredentialTester.Request;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.port.SecretStore;
 import dev.hearth.preflight.DnsCredentialVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xbill.DNS.CAARecord;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.SimpleResolver;
@@ -285,6 +298,88 @@ class DnsLabTest {
         });
     }
 
+    @Test
+    void detectsChallengeCnameAndTestsDelegatedZone() throws Exception {
+        String domain = "delegated." + DOMAIN;
+        Name challenge = Name.fromString("_acme-challenge." + domain + ".");
+        Dns01Options delegated = new Dns01Options("acme.lab.example", false);
+        // This token has access only to the target's zone.
+        Account account = cloudflare("other-zone");
+        assertEquals(
+                ProblemCode.DNS_CHALLENGE_CNAME_MISMATCH,
+                assertThrows(ProblemException.class, () -> checkCredentials(account, domain, delegated))
+                        .problem()
+                        .code());
+        update(update -> update.add(new CNAMERecord(challenge, DClass.IN, 30, Name.fromString("acme.lab.example."))));
+        try {
+            for (Account each : List.of(account, route53("least"))) {
+                assertEquals(
+                        "acme.lab.example",
+                        assertProblem(ProblemCode.DNS_CHALLENGE_CNAME, each, domain)
+                                .args()
+                                .get("found"));
+            }
+            assertEquals(
+                    "lab.example",
+                    checkCredentials(account, domain, delegated).zone().name());
+        } finally {
+            update(update -> update.delete(challenge));
+        }
+    }
+
+    @Test
+    void acceptsWildcardCname() throws Exception {
+        String domain = "aliased." + DOMAIN;
+        Name wildcard = Name.fromString("*." + domain + ".");
+        update(update -> update.add(new CNAMERecord(wildcard, DClass.IN, 30, Name.fromString("router.lab.example."))));
+        try {
+            assertEquals(
+                    "home.example.com",
+                    checkCredentials(rfc2136("key"), domain).zone().name());
+        } finally {
+            update(update -> update.delete(wildcard));
+        }
+    }
+
+    /** The lab's provider APIs remember their records, so each run uses new domains. */
+    @Test
+    void everyProviderCreatesWildcardRecordAndNeverReplacesIt() throws Exception {
+        for (Account account : List.of(route53("good"), cloudflare("good"), rfc2136("key"))) {
+            String domain = account.provider().id() + "-" + Long.toHexString(System.nanoTime()) + "." + DOMAIN;
+            assertEquals(new SetUpDns.Result(true, true, List.of()), createWildcard(account, domain, "192.168.5.201"));
+            assertEquals(new SetUpDns.Result(false, true, List.of()), createWildcard(account, domain, "192.168.5.201"));
+            Problem kept =
+                    createWildcard(account, domain, "192.168.5.202").problems().getFirst();
+            assertEquals(ProblemCode.DNS_RECORD_EXISTS, kept.code());
+            assertEquals("A 192.168.5.201", kept.args().get("found"));
+        }
+    }
+
+    @Test
+    void recognizesCredentialThatCannotCreateAddressRecords() throws Exception {
+        for (Account account : List.of(route53("least"), cloudflare("read-only"), rfc2136("stranger"))) {
+            assertEquals(
+                    ProblemCode.DNS_RECORD_FORBIDDEN,
+                    createWildcard(account, "txt-only." + DOMAIN, "192.168.5.201")
+                            .problems()
+                            .getFirst()
+                            .code());
+        }
+    }
+
+    private SetUpDns.Result createWildcard(Account account, String domain, String address) throws InterruptedException {
+        SecretStore secrets = new InMemorySecretStore();
+        secrets.put(SecretRef.dnsCredential(), account.secret());
+        PlatformSpec platform = new PlatformSpec(
+                domain,
+                new CertificateSource.Acme(null, account.provider(), AcmeServers.LETS_ENCRYPT),
+                new GitTarget.None(),
+                new RecoveryKitSpec("kit.age", null, null),
+                List.of(),
+                false);
+        return new SetUpDns(apis, servers, secrets, EngineClock.system()).createRecord(platform, Ipv4.of(address));
+    }
+
     private interface TestBody {
         void run() throws Exception;
     }
@@ -301,6 +396,11 @@ class DnsLabTest {
     }
 
     private Result checkCredentials(Account account, String domain) throws ProblemException, InterruptedException {
+        return checkCredentials(account, domain, Dns01Options.DEFAULT);
+    }
+
+    private Result checkCredentials(Account account, String domain, Dns01Options dns01)
+            throws ProblemException, InterruptedException {
         return new DnsCredentialVerifier(apis, servers, InstantSource.system(), Thread::sleep)
                 .test(
                         new Request(
@@ -309,7 +409,8 @@ class DnsLabTest {
                                 domain,
                                 "letsencrypt.org",
                                 Duration.ofSeconds(40),
-                                Duration.ofMillis(200)),
+                                Duration.ofMillis(200),
+                                dns01),
                         (observations, after) -> {});
     }
 

@@ -44,7 +44,8 @@ class LoopbackDnsContractIT extends DnsContract {
         root.addZone(".", "com. 60 IN NS ns1.example.com.", "ns1.example.com. 60 IN A 127.0.0.1");
         servers = new DnsJavaLookup(
                 new DnsClientConfig(domain.port(), List.of("127.0.0.2"), "127.0.0.1", () -> List.of(domain.address())),
-                Duration.ofSeconds(2));
+                Duration.ofSeconds(2),
+                List.of());
     }
 
     @AfterEach

@@ -24,6 +24,9 @@ final class RecordedApiServer implements AutoCloseable {
 
     final List<String> authorizations = Collections.synchronizedList(new ArrayList<>());
 
+    /** The acme-dns user and key of each request. */
+    final List<String> apiKeys = Collections.synchronizedList(new ArrayList<>());
+
     private record RecordedResponse(int status, Map<String, String> headers, String body) {}
 
     private final Map<String, Deque<RecordedResponse>> responses = new ConcurrentHashMap<>();
@@ -58,6 +61,8 @@ final class RecordedApiServer implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add((request + " " + body).strip());
         authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+        apiKeys.add(exchange.getRequestHeaders().getFirst("X-Api-User") + " "
+                + exchange.getRequestHeaders().getFirst("X-Api-Key"));
         Deque<RecordedResponse> queue = responses.get(request);
         try (exchange) {
             RecordedResponse response = queue == null

@@ -224,6 +224,20 @@ class Route53ApiIT {
         assertEquals(6, sleeps.size());
     }
 
+    @Test
+    void findsWildcardRecordUnderItsEscapedName() throws Exception {
+        String sets = "<ResourceRecordSet><Name>%s.home.example.com.</Name><Type>A</Type><TTL>60</TTL><ResourceRecords>"
+                + "<ResourceRecord><Value>%s</Value></ResourceRecord></ResourceRecords></ResourceRecordSet>";
+        aws.on(
+                "GET /2013-04-01/hostedzone/Z111/rrset?name=%2A.home.example.com.&maxitems=100",
+                200,
+                xml(
+                        "ListResourceRecordSetsResponse",
+                        "<ResourceRecordSets>" + sets.formatted("\\052", "192.168.5.9")
+                                + sets.formatted("nas", "192.168.5.40") + "</ResourceRecordSets>"));
+        assertEquals(List.of("A 192.168.5.9"), api.listAddressRecords(ZONE, "*.home.example.com"));
+    }
+
     private DnsApi open(String zoneId) throws ProblemException {
         return new DnsProviderApiFactory(
                         new DnsProviderEndpoints(aws.uri(), aws.uri()), new RateLimitRetry(sleeps::add))

@@ -10,6 +10,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.TokenDnsProviders;
@@ -19,6 +20,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.SimulatorFixtures;
@@ -69,6 +71,16 @@ class TokenProviderIT {
     }
 
     private record ExampleApi(RestClient rest) implements DnsApi {
+        @Override
+        public List<String> listAddressRecords(DnsZone zone, String name) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void createAddressRecord(DnsZone zone, String name, Ipv4 address) {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public DnsZone findZone(String name) throws ProblemException, InterruptedException {
             String zone = rest.get("/zone").body().path("name").asText();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.domain.cluster.ClusterDraft.Git;
@@ -15,6 +16,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.Dns01Options;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.ExternalServiceSpec;
 import dev.hearth.domain.platform.GitTarget;
@@ -247,6 +249,21 @@ class PlatformDraftParserTest {
                         .toList());
         assertNotNull(ClusterDraftValidator.validate(two).spec());
         assertEquals(true, spec(EMPTY.withHighAvailability("yes")).highAvailability());
+    }
+
+    @Test
+    void acmeDnsNeedsChallengeCname() {
+        String username = "c36f50e8-4632-44f0-83fe-e070fef28a10";
+        Certificates input = ROUTE53.withProvider("acme-dns")
+                .withAcmeDns(new ClusterDraft.AcmeDns("https://auth.example.org/", username));
+        assertTrue(problemsOf(EMPTY.withCertificates(input)).toString().contains("certificates.challenge-cname"));
+
+        Certificates complete = input.withDns01(new ClusterDraft.Dns01("_A.auth.example.org.", "true"));
+        CertificateSource.Acme acme =
+                (CertificateSource.Acme) spec(EMPTY.withCertificates(complete)).certificates();
+        assertEquals(
+                new DnsProvider.AcmeDns("https://auth.example.org", username, "_a.auth.example.org"), acme.provider());
+        assertEquals(new Dns01Options("_a.auth.example.org", true), acme.dns01());
     }
 
     private static ValidationResult validate(Platform platform) {

@@ -29,6 +29,7 @@ class SealDnsCredentialStepTest {
     private final SealDnsCredentialStep step = new SealDnsCredentialStep(
             StepInfos.onCluster(PlatformStepIds.DNS_CREDENTIAL, "cert-manager", RetryPolicy.immediate("it"), List.of()),
             PROVIDER,
+            "home.example.com",
             secrets,
             ClusterSpecs.servers(1),
             cluster.ports());

@@ -98,6 +98,24 @@ class PlatformPageStatesIT {
     }
 
     @Test
+    void certificatesShowsAcmeDnsWithChallengeCname() {
+        Certificates acmeDns = Certificates.empty()
+                .withDomain("home.example.com")
+                .withProvider("acme-dns")
+                .withAcmeDns(
+                        new ClusterDraft.AcmeDns("https://auth.example.org", "c36f50e8-4632-44f0-83fe-e070fef28a10"))
+                .withDns01(new ClusterDraft.Dns01("8e5700ea.auth.example.org", "true"));
+        PageState state = screenshot(
+                "certificates-acme-dns",
+                PageId.CERTIFICATES,
+                Platform.empty().withCertificates(acmeDns),
+                adapters -> {},
+                window -> type(window, "#certificates-credential", "password"));
+        state.assertProblems();
+        state.assertShows("certificates-challenge-cname", "8e5700ea.auth.example.org");
+    }
+
+    @Test
     void certificatesShowsRunningDnsTest() {
         PageState state = screenshot(
                 "certificates-dns-test-running",

@@ -10,6 +10,7 @@ import dev.hearth.manifest.CustomResources;
 import dev.hearth.manifest.SealedSecretSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +29,13 @@ public final class AcmeIssuerManifests {
             PRODUCTION,
             SealedSecretSpec.strict(CREDENTIAL.namespace(), CREDENTIAL.name(), Map.of())
                     .ref());
+
+    /**
+     * How long cert-manager waits instead of checking the challenge record itself, which needs port 53. A check through
+     * DNS over HTTPS could get a cached negative answer for half an hour. This is Go's canonical form of the duration,
+     * because the solver is compared with its copy in a Challenge.
+     */
+    private static final String PROPAGATION_WAIT = "1m30s";
 
     private AcmeIssuerManifests() {}
 
@@ -50,18 +58,22 @@ public final class AcmeIssuerManifests {
             case DnsProvider.Route53 route53 -> "secret-access-key";
             case DnsProvider.TokenProvider token -> token.secretKey();
             case DnsProvider.Rfc2136 rfc2136 -> "tsig-secret-key";
+            case DnsProvider.AcmeDns acmeDns -> "acmedns.json";
         };
     }
 
     /** Returns a text that identifies the solver configuration: the provider and its credential, without the secret. */
-    public static String solverIdentity(DnsProvider provider) {
+    public static String solverIdentity(Acme acme) {
+        DnsProvider provider = acme.provider();
         return provider.id()
                 + switch (provider) {
                     case DnsProvider.Route53 route53 -> " " + route53.accessKeyId();
                     case DnsProvider.Rfc2136 rfc2136 ->
                         " " + rfc2136.server() + ":" + rfc2136.port() + " " + rfc2136.keyName();
                     case DnsProvider.TokenProvider token -> "";
-                };
+                    case DnsProvider.AcmeDns acmeDns -> " " + acmeDns.server() + " " + acmeDns.username();
+                }
+                + acme.dns01().identitySuffix();
     }
 
     private static KubernetesManifest issuer(ObjectRef ref, Acme acme, String server) {
@@ -78,16 +90,32 @@ public final class AcmeIssuerManifests {
         if (ca != null) {
             spec.put("caBundle", Base64.getEncoder().encodeToString(ca.getBytes(StandardCharsets.US_ASCII)));
         }
-        spec.put("solvers", List.of(CustomResources.orderedMap("dns01", solver(acme.provider()))));
+        spec.put("solvers", List.of(solver(acme)));
         return CustomResources.create(ref, CustomResources.orderedMap("acme", spec));
     }
 
-    private static Map<String, Object> solver(DnsProvider provider) {
+    private static Map<String, Object> solver(Acme acme) {
+        Map<String, Object> dns01 = new LinkedHashMap<>(providerSettings(acme.provider()));
+        // The acme-dns solver always writes to its account's record.
+        if (acme.dns01().challengeCname() != null && !(acme.provider() instanceof DnsProvider.AcmeDns)) {
+            dns01.put("cnameStrategy", "Follow");
+        }
+        Map<String, Object> solver = CustomResources.orderedMap("dns01", dns01);
+        if (acme.dns01().dnsOverHttps()) {
+            solver.put("waitInsteadOfSelfCheck", PROPAGATION_WAIT);
+        }
+        return solver;
+    }
+
+    private static Map<String, Object> providerSettings(DnsProvider provider) {
         Map<String, Object> secret =
                 CustomResources.orderedMap("name", CREDENTIAL.name(), "key", credentialKey(provider));
         return switch (provider) {
             case DnsProvider.Route53 route53 -> route53(route53, secret);
             case DnsProvider.TokenProvider token -> token.solver(secret);
+            case DnsProvider.AcmeDns acmeDns ->
+                CustomResources.orderedMap(
+                        "acmeDNS", CustomResources.orderedMap("host", acmeDns.server(), "accountSecretRef", secret));
             case DnsProvider.Rfc2136 rfc2136 ->
                 CustomResources.orderedMap(
                         "rfc2136",

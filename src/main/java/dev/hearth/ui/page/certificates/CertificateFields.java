@@ -2,7 +2,9 @@
 package dev.hearth.ui.page.certificates;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.AcmeDns;
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
+import dev.hearth.domain.cluster.ClusterDraft.Dns01;
 import dev.hearth.domain.cluster.ClusterDraft.Rfc2136;
 import dev.hearth.domain.cluster.ClusterDraft.Route53;
 import dev.hearth.ui.draft.DraftModel;
@@ -20,18 +22,25 @@ final class CertificateFields {
     CertificateFields(DraftModel model) {
         this.model = model;
 
+        addField("provider", Certificates::provider, Certificates::withProvider);
+        addField("domain", Certificates::domain, Certificates::withDomain);
+        addField("email", Certificates::email, Certificates::withEmail);
         addField(
-                "provider",
-                Certificates::provider,
-                (c, text) -> new Certificates(c.domain(), c.email(), text, c.route53(), c.rfc2136()));
+                "challenge-cname",
+                c -> c.dns01().challengeCname(),
+                (c, text) -> c.withDns01(new Dns01(text, c.dns01().dnsOverHttps())));
         addField(
-                "domain",
-                Certificates::domain,
-                (c, text) -> new Certificates(text, c.email(), c.provider(), c.route53(), c.rfc2136()));
+                "dns-over-https",
+                c -> c.dns01().dnsOverHttps(),
+                (c, text) -> c.withDns01(new Dns01(c.dns01().challengeCname(), text)));
         addField(
-                "email",
-                Certificates::email,
-                (c, text) -> new Certificates(c.domain(), text, c.provider(), c.route53(), c.rfc2136()));
+                "acme-dns.server",
+                c -> c.acmeDns().server(),
+                (c, text) -> c.withAcmeDns(new AcmeDns(text, c.acmeDns().username())));
+        addField(
+                "acme-dns.username",
+                c -> c.acmeDns().username(),
+                (c, text) -> c.withAcmeDns(new AcmeDns(c.acmeDns().server(), text)));
         addRoute53Field("access-key-id", Route53::accessKeyId, (r, text) -> new Route53(text, r.zone(), r.region()));
         addRoute53Field("zone", Route53::zone, (r, text) -> new Route53(r.accessKeyId(), text, r.region()));
         addRoute53Field("region", Route53::region, (r, text) -> new Route53(r.accessKeyId(), r.zone(), text));
@@ -61,8 +70,7 @@ final class CertificateFields {
         addField(
                 "route53." + key,
                 c -> getter.apply(c.route53()),
-                (c, text) -> new Certificates(
-                        c.domain(), c.email(), c.provider(), setter.apply(c.route53(), text), c.rfc2136()));
+                (c, text) -> c.withRoute53(setter.apply(c.route53(), text)));
     }
 
     private void addRfc2136Field(
@@ -70,8 +78,7 @@ final class CertificateFields {
         addField(
                 "rfc2136." + key,
                 c -> getter.apply(c.rfc2136()),
-                (c, text) -> new Certificates(
-                        c.domain(), c.email(), c.provider(), c.route53(), setter.apply(c.rfc2136(), text)));
+                (c, text) -> c.withRfc2136(setter.apply(c.rfc2136(), text)));
     }
 
     private static ClusterDraft withCertificates(ClusterDraft draft, Certificates changed) {

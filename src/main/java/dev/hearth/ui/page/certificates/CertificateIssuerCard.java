@@ -41,6 +41,7 @@ final class CertificateIssuerCard extends VBox {
         Predicate<DnsProviderOption> acme = provider -> provider != DnsProviderOption.PRIVATE_CA;
         Predicate<DnsProviderOption> route53 = provider -> provider == DnsProviderOption.ROUTE53;
         Predicate<DnsProviderOption> rfc2136 = provider -> provider == DnsProviderOption.RFC2136;
+        Predicate<DnsProviderOption> acmeDns = provider -> provider == DnsProviderOption.ACME_DNS;
         TextRow credential = TextRow.secret(
                         model.field(CertificatesViewModel.CREDENTIAL), CertificatesViewModel.CREDENTIAL, texts)
                 .requiredUnlessProvided(model.credentialProvided());
@@ -60,9 +61,18 @@ final class CertificateIssuerCard extends VBox {
                         shownFor(
                                 rfc2136,
                                 textRow("certificates.rfc2136.key-name").required()),
+                        shownFor(
+                                acmeDns, textRow("certificates.acme-dns.server").required()),
+                        shownFor(
+                                acmeDns,
+                                textRow("certificates.acme-dns.username").required()),
                         shownFor(acme, credential),
                         shownFor(acme, new KeychainCheckBox("certificates", model.draft(), texts)),
                         shownFor(acme, advanced));
+        TextRow cname = textRow("certificates.challenge-cname")
+                .requiredWhen(model.providerProperty().map(acmeDns::test));
+        advanced.addOptional(shownFor(acme, cname), cname.model());
+        advanced.expandWhen(model.providerProperty().map(acmeDns::test));
         addAdvanced("certificates.email", acme);
         addAdvanced("certificates.route53.zone", route53);
         addAdvanced("certificates.route53.region", route53);
@@ -73,6 +83,9 @@ final class CertificateIssuerCard extends VBox {
                 "hmac-sha512",
                 "hmac-sha256");
         advanced.addOptional(shownFor(rfc2136, algorithm), algorithm.model());
+        ChoiceRow overHttps = new ChoiceRow(
+                model.field("certificates.dns-over-https"), "certificates.dns-over-https", texts, "false", "true");
+        advanced.addOptional(shownFor(acme, overHttps), overHttps.model());
         getChildren().add(card);
     }
 

@@ -22,7 +22,7 @@ import javafx.scene.layout.VBox;
  */
 public final class CertificatesPage implements WizardPage {
     /** Minimum width in pixels at which the form and the instructions are shown side by side. */
-    private static final double TWO_COLUMN_MIN_WIDTH = 930;
+    private static final double TWO_COLUMN_MIN_WIDTH = 980;
 
     private final CertificatesViewModel model;
     private final CertificateIssuerCard names;
@@ -40,9 +40,9 @@ public final class CertificatesPage implements WizardPage {
         VBox left = new VBox(16, names, services);
         DnsCredentialHelpCard guide = new DnsCredentialHelpCard(model, texts, desktop);
         VBox right = new VBox(16, guide, credentialTest);
-        left.setPrefWidth(560);
-        left.setMinWidth(520);
-        right.setPrefWidth(440);
+        left.setPrefWidth(600);
+        left.setMinWidth(600);
+        right.setPrefWidth(400);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
 

@@ -65,6 +65,8 @@ final class DnsCredentialHelpCard extends VBox {
             instructions.setText(texts.get("certificates.guide." + provider.id()));
             providerUrl.setText(provider.credentialUrl());
             String text = provider.minimumPermissions(model.certificates());
+            permission.setVisible(!text.isEmpty());
+            permission.setManaged(!text.isEmpty());
             permission.setContent(text, Math.min(9, (int) text.lines().count() + 1));
         }
     }

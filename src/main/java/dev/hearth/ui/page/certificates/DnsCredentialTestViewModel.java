@@ -60,7 +60,8 @@ public final class DnsCredentialTestViewModel {
                                         spec.domain(),
                                         acme.servers().caaIdentifier().orElse(null),
                                         TIMEOUT,
-                                        POLL_INTERVAL))));
+                                        POLL_INTERVAL,
+                                        acme.dns01()))));
     }
 
     private static Optional<CertificateSource.Acme> acme(PlatformSpec spec) {

@@ -15,6 +15,8 @@ final class DnsProblemFields {
                     DNS_CREDENTIAL_SHAPE,
                     DNS_SECRET_WRONG,
                     DNS_CREDENTIAL_FORBIDDEN,
+                    DNS_CREDENTIAL_IP_FILTER,
+                    ACME_DNS_UNAUTHORIZED,
                     DNS_TSIG_SHAPE,
                     DNS_TSIG_SECRET_WRONG -> CertificatesViewModel.CREDENTIAL;
             case DNS_CREDENTIAL_UNKNOWN ->
@@ -23,6 +25,7 @@ final class DnsProblemFields {
                         : CertificatesViewModel.CREDENTIAL;
             case DNS_TSIG_KEY_UNKNOWN, DNS_TSIG_REFUSED -> "certificates.rfc2136.key-name";
             case DNS_ZONE_MISSING, DNS_NOT_DELEGATED, DNS_NOT_SEEN, DNS_CAA_FORBIDS -> "certificates.domain";
+            case DNS_CHALLENGE_CNAME, DNS_CHALLENGE_CNAME_MISMATCH -> "certificates.challenge-cname";
             case DNS_UNREACHABLE ->
                 provider == DnsProviderOption.RFC2136 ? "certificates.rfc2136.server" : CREDENTIAL_TEST;
             default -> CREDENTIAL_TEST;

@@ -26,12 +26,14 @@ final class DnsProviderOption {
             DnsProvider.Rfc2136.ID,
             "https://bind9.readthedocs.io/en/latest/chapter6.html#dynamic-update",
             certificates -> "update-policy {\n    grant " + keyName(certificates) + " zonesub TXT;\n};");
+    static final DnsProviderOption ACME_DNS =
+            new DnsProviderOption(DnsProvider.AcmeDns.ID, "https://github.com/joohoi/acme-dns", certificates -> "");
 
     /** All options in display order. There are no other instances, so options can be compared by identity. */
     static final List<DnsProviderOption> ALL = Stream.of(
                     Stream.of(PRIVATE_CA, ROUTE53),
                     TokenDnsProviders.ALL.stream().map(DnsProviderOption::forTokenProvider),
-                    Stream.of(RFC2136))
+                    Stream.of(RFC2136, ACME_DNS))
             .flatMap(Function.identity())
             .toList();
 
@@ -49,7 +51,8 @@ final class DnsProviderOption {
         return new DnsProviderOption(
                 provider.id(),
                 provider.newTokenUrl(),
-                certificates -> provider.minimumPermissions(orDefault(certificates.domain(), "your zone")));
+                certificates -> provider.minimumPermissions(orDefault(
+                        certificates.dns01().challengeCname(), orDefault(certificates.domain(), "your zone"))));
     }
 
     /** Returns the provider named in the draft, or the private CA if the name is not recognized. */

@@ -3,6 +3,7 @@ package dev.hearth.ui.page.summary;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.ProvideClusterAccess;
+import dev.hearth.application.SetUpDns;
 import dev.hearth.application.WatchNodes;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPreparedPlan;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -64,7 +66,8 @@ public final class SummaryViewModel implements PageModel {
             RunPreparedPlan runPlan,
             ProvideClusterAccess accessCluster,
             WatchNodes watchNodes,
-            KubeconfigStore kubeconfigs) {
+            KubeconfigStore kubeconfigs,
+            Supplier<SetUpDns> dns) {
         this.buildCluster = buildCluster;
         this.runPlan = runPlan;
 
@@ -78,7 +81,7 @@ public final class SummaryViewModel implements PageModel {
         this.background = background;
         this.ui = ui;
         this.live = new ClusterNodeWatch(watchNodes, background, ui, context.clock());
-        this.access = new AccessViewModel(context, accessCluster, kubeconfigs);
+        this.access = new AccessViewModel(context, accessCluster, kubeconfigs, dns);
         this.failoverTest = new AsyncValue<>(background, ui);
 
         draft.lastRunProperty()

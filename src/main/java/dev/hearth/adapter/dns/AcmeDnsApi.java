@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.dns;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Client for acme-dns. Its API has a single call, which sets the account's TXT record. The server keeps the two most
+ * recent values, so there is nothing to list or remove.
+ */
+final class AcmeDnsApi implements DnsApi {
+    private final DnsProvider.AcmeDns account;
+    private final HttpDnsProvider provider;
+    private final RestClient rest;
+
+    AcmeDnsApi(DnsProvider.AcmeDns account, Secret password, RateLimitRetry rateLimitRetry) throws ProblemException {
+        this.account = account;
+        this.provider = HttpDnsProvider.of(account);
+        Secret key = provider.requireWellFormed(password);
+        this.rest = RestClient.withHeaders(
+                URI.create(account.server()),
+                () -> Map.of("X-Api-User", account.username(), "X-Api-Key", key.revealText()),
+                provider,
+                rateLimitRetry);
+    }
+
+    @Override
+    public DnsZone findZone(String name) throws ProblemException {
+        String zone = account.fullDomain().substring(account.subdomain().length() + 1);
+        return provider.findEnclosingZone(name, List.of(new DnsZone(zone, zone)));
+    }
+
+    @Override
+    public List<String> listTxtRecords(DnsZone zone, String name) {
+        return List.of();
+    }
+
+    @Override
+    public void addTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        RestClient.JsonResponse response = rest.post("/update", Map.of("subdomain", account.subdomain(), "txt", value));
+        if (response.isSuccessful() && response.body().has("txt")) {
+            return;
+        }
+        String detail = ("HTTP " + response.status() + " "
+                        + response.body().path("error").asText())
+                .strip();
+        // The server gives the same response for a wrong password, another account's subdomain and a blocked client.
+        throw (response.status() == 401
+                        ? Problem.blocking(ProblemCode.ACME_DNS_UNAUTHORIZED, Map.of("server", account.server()))
+                                .withDetail(detail)
+                        : provider.rejected(name, detail))
+                .asException();
+    }
+
+    @Override
+    public void removeTxtRecord(DnsZone zone, String name, String value) {}
+
+    @Override
+    public List<String> listAddressRecords(DnsZone zone, String name) {
+        return List.of();
+    }
+
+    @Override
+    public void createAddressRecord(DnsZone zone, String name, Ipv4 address) throws ProblemException {
+        throw provider.rejected(name, "acme-dns serves only TXT records").asException();
+    }
+
+    @Override
+    public void close() {
+        rest.close();
+    }
+}

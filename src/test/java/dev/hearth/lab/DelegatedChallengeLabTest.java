@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Obtains a certificate through a CNAME record at {@code _acme-challenge} that points into another zone. */
+@Tag("lab")
+@ExtendWith(SaveNodeLogs.class)
+class DelegatedChallengeLabTest {
+    private static final String CHALLENGE = "_acme-challenge.home.example.com.";
+    private static final String TARGET = "home.acme.lab.example";
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void requireSimulatedInternet() {
+        Lab.requireOffline("its ACME servers, Route 53 API and name server");
+    }
+
+    @AfterEach
+    void removeCname() throws IOException {
+        update("update delete " + CHALLENGE + " CNAME");
+    }
+
+    @Test
+    void detectsCnameAndIssuesCertificateOnceDelegated() throws IOException {
+        HearthCli hearth = FullPlatformFixture.prepare(directory, 1);
+        update("update add " + CHALLENGE + " 30 CNAME " + TARGET + ".");
+        CommandResult refused = hearth.run("apply");
+        assertEquals(List.of("dns-challenge-cname"), refused.failureCodes(), refused.output());
+
+        FullPlatformFixture.writePlan(hearth, 1, "challenge-cname: " + TARGET);
+        // The lab's Route 53 user can change only TXT records.
+        hearth.run("apply", "--create-dns-record").assertSuccess().assertOutputContains("dns-record-forbidden");
+        FullPlatformFixture.assertWorking(hearth);
+        hearth.run("apply").assertNoChanges();
+    }
+
+    private void update(String command) throws IOException {
+        JsonNode tsig =
+                new ObjectMapper().readTree(Lab.STATE.resolve("world/tsig.json").toFile());
+        JsonNode key = tsig.get("key");
+        Path script = Files.writeString(
+                directory.resolve("nsupdate.txt"),
+                String.join(
+                        "\n",
+                        "server " + tsig.get("server").asText(),
+                        "key " + key.get("algorithm").asText() + ":"
+                                + key.get("name").asText() + " "
+                                + key.get("secret").asText(),
+                        "zone home.example.com.",
+                        command,
+                        "send\n"));
+        Lab.run("exec", "nsupdate", script.toString());
+    }
+}
