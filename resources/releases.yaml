@@ -3,6 +3,7 @@
 # newest Kubernetes minor version that cert-manager 1.21 and Argo CD 3.5 are tested with.
 # Each key after kube-vip, except example-app, is the id of a component.
 # Add sha256 to a file only if it was computed from the real download.
+# "kubernetes" is the range of versions that upstream lists for that release (docs/facts.md). Omit it if there is no list.
 schema: 1
 k3s:
   version: "v1.36.5+k3s1"
@@ -24,6 +25,7 @@ sealed-secrets:
   manifest: {url: "https://github.com/bitnami/sealed-secrets/releases/download/v0.41.2/controller.yaml"}
 cert-manager:
   version: "v1.21.2"
+  kubernetes: "1.33-1.36"
   manifest: {url: "https://github.com/cert-manager/cert-manager/releases/download/v1.21.2/cert-manager.yaml"}
 metallb:
   version: "v0.16.1"
@@ -35,6 +37,7 @@ traefik:
   rbac: {url: "https://raw.githubusercontent.com/traefik/traefik/v3.7.14/docs/content/reference/dynamic-configuration/kubernetes-crd-rbac.yml"}
 argo-cd:
   version: "v3.5.5"
+  kubernetes: "1.33-1.36"
   manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml"}
   ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml"}
 # The optional example app, an HAProxy that serves one page. It is not a component, and upgrades leave it alone.

@@ -6,21 +6,30 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.AvailableUpgrade;
+import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Plan;
+import dev.hearth.port.SecretStore;
+import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.upgrade.UpgradePlanFactory;
+import dev.hearth.provision.upgrade.UpgradeTarget;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Upgrades k3s to the planned patch release: an etcd snapshot first, then one node at a time. */
+/** Upgrades k3s by at most one minor version, one node at a time after an etcd snapshot, and then the components. */
 public class UpgradeCluster {
     private final ClusterScopedAdapters ports;
 
@@ -43,17 +52,72 @@ public class UpgradeCluster {
                 .upgradesFrom(runningK3sVersions(spec));
     }
 
+    /**
+     * How to upgrade.
+     *
+     * @param k3sVersion the release to install instead of the newest one, such as an intermediate minor version
+     * @param skipComponents whether the new component versions are only recorded, for a later repair to install
+     * @param ignoreCompatibility whether to go on despite unsupported components or removed APIs that are in use
+     */
+    public record Options(Optional<K3sVersion> k3sVersion, boolean skipComponents, boolean ignoreCompatibility) {
+        public static final Options DEFAULT = new Options(Optional.empty(), false, false);
+    }
+
+    /**
+     * Returns whether an upgrade may have components to install. A mirror or a releases file in the plan replaces the
+     * recorded versions, so Hearth cannot tell what is newer and assumes that the components change along with k3s.
+     */
+    public boolean hasComponentUpgrades(ClusterSpec spec) throws ProblemException, InterruptedException {
+        Releases current = ports.releases(spec);
+        return !new AvailableUpgrade(current, ports.newestReleases(spec, current), spec.platform() != null)
+                        .newerComponents()
+                        .isEmpty()
+                || ((spec.sources().mirror() != null || spec.sources().releases() != null)
+                        && runningK3sVersions(spec).stream()
+                                .anyMatch(
+                                        version -> !version.equals(current.k3s().version())));
+    }
+
+    /** Returns whether the secrets that installing the components can need are available. */
+    public boolean hasComponentSecrets(ClusterSpec spec) throws ProblemException {
+        PlatformSpec platform = spec.platform();
+        SecretStore secrets = ports.recoveryStorage(spec).secrets();
+        return platform == null
+                || (secrets.find(SecretRef.recoveryPassphrase()).isPresent()
+                        && (!(platform.git() instanceof GitTarget.Https)
+                                || secrets.find(SecretRef.gitToken()).isPresent()));
+    }
+
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return plan(spec, Options.DEFAULT);
+    }
+
+    /**
+     * Returns the plan. The new versions are recorded only when all of it has succeeded, so running it again resumes.
+     */
+    public PreparedPlan plan(ClusterSpec spec, Options options) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
         PreconditionGuard.requireNone(findBlocker(spec));
         PreparedPlan empty =
                 ports.prepareInstall(spec, ports.releases(spec), Plan.of(List.of(), true), OperationType.UPGRADE);
         AvailableUpgrade upgrade = empty.upgrade();
+        Releases.K3s k3s = options.k3sVersion().isPresent()
+                ? deriveRelease(upgrade.newest().k3s(), options.k3sVersion().get())
+                : upgrade.selectK3sTarget(runningK3sVersions(spec));
+        Optional<Plan> repair = !options.skipComponents() && hasComponentUpgrades(spec)
+                ? Optional.of(BootstrapPlanFactory.repairPlan(
+                        spec, upgrade.newest().withK3s(k3s), stepPorts, ports.externalServices(spec)))
+                : Optional.empty();
         return empty.withPlan(UpgradePlanFactory.plan(
-                spec,
-                upgrade.selectK3sTarget(runningK3sVersions(spec)),
-                !upgrade.newerComponents().isEmpty(),
-                stepPorts));
+                spec, new UpgradeTarget(k3s, upgrade, options.ignoreCompatibility()), repair, stepPorts));
+    }
+
+    private static Releases.K3s deriveRelease(Releases.K3s listed, K3sVersion version) throws ProblemException {
+        return listed.withVersion(version.toString())
+                .orElseThrow(() -> Problem.blocking(
+                                ProblemCode.K3S_VERSION_UNLISTED,
+                                Map.of("found", listed.version(), "required", version.toString()))
+                        .asException());
     }
 
     /** Returns the distinct k3s versions in the cluster, or an empty set if they cannot be read. */

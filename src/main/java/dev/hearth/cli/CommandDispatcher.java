@@ -75,7 +75,8 @@ final class CommandDispatcher {
                         useCases.increaseReplicas());
             case RemoveNodeCommand command -> command.run(plans, runner, terminal, useCases.removeNode());
             case UninstallCommand command -> command.run(plans, runner, terminal, useCases.uninstallCluster());
-            case UpgradeCommand command -> command.run(plans, runner, terminal, useCases.upgradeCluster());
+            case UpgradeCommand command ->
+                command.run(plans, runner, terminal, useCases.upgradeCluster(), useCases.checkRecoveryKit());
             case FailoverTestCommand command -> command.run(plans, runner, terminal, useCases.testFailover());
             case ReplicasCommand command -> command.run(plans, terminal, useCases.increaseReplicas(), adapters.clock());
             case KitCheckCommand command -> command.run(plans, runner, useCases.checkRecoveryKit());

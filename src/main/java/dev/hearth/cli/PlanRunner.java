@@ -34,6 +34,8 @@ final class PlanRunner {
     private static final Set<ProblemCode> REFUSAL_CODES = EnumSet.of(
             ProblemCode.K3S_OTHER_MINOR,
             ProblemCode.K3S_DOWNGRADE,
+            ProblemCode.KUBERNETES_VERSION_UNSUPPORTED,
+            ProblemCode.REMOVED_API_IN_USE,
             ProblemCode.SNAPSHOT_NOT_FOUND,
             ProblemCode.SNAPSHOT_SERVERS_AWAY,
             ProblemCode.LAST_SERVER,

@@ -3,6 +3,7 @@ package dev.hearth.port;
 
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.DeprecatedApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,4 +35,7 @@ public interface KubernetesProbes {
      * @throws ProblemException ETCD_ALARM if an alarm blocks writes
      */
     void requireWritable() throws ProblemException, InterruptedException;
+
+    /** Returns the deprecated APIs that clients have requested from this API server since it started. */
+    List<DeprecatedApi> requestedDeprecatedApis() throws ProblemException, InterruptedException;
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.UpgradeCluster;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
@@ -15,14 +17,24 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.release.DeprecatedApi;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
+import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -82,7 +94,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
 
-        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertEquals(ExitCodes.OK, run("upgrade", plan, "--skip-components"), this::output);
         assertTrue(out.toString().contains("The plan now specifies kube-vip v99.0.0."), this::output);
         assertEquals(1, adapters.useCases().manageSnapshots().list(spec()).all().size());
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
@@ -152,19 +164,18 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertTrue(out.toString().contains("Newer versions are available: kube-vip v99.0.0."), this::output);
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
-        assertTrue(out.toString().contains("The plan now specifies kube-vip v99.0.0."), this::output);
-        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Upgraded the components: kube-vip v99.0.0."), this::output);
         assertEquals(Set.of(running), versions());
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
     }
 
     @Test
-    void refusesMinorUpgradeDowngradeAndOfflineServer() throws Exception {
+    void refusesSkippedMinorVersionDowngradeAndOfflineServer() throws Exception {
         build(3, "control-plane");
-        installVersionOnAllNodes("v1.35.9+k3s1");
+        installVersionOnAllNodes("v1.34.9+k3s1");
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
-        assertTrue(err.toString().contains("runs k3s v1.35.9+k3s1"), err::toString);
+        assertTrue(err.toString().contains("runs k3s v1.34.9+k3s1"), err::toString);
         installVersionOnAllNodes("v1.36.99+k3s1");
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
         assertTrue(err.toString().contains("Cannot downgrade k3s"), err::toString);
@@ -195,6 +206,128 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         < out.toString().indexOf("node4/upgrade              Running"),
                 this::output);
         assertEquals(1, versions().size());
+    }
+
+    @Test
+    void checksEveryServerForRemovedApisAndResumesMinorUpgrade() throws Exception {
+        List<ClusterDraft.Node> nodes = new ArrayList<>(adapters.initialDraft().nodes());
+        nodes.add(1, new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        Set<String> before = versions();
+        K3sVersion running = K3sVersion.parse(before.iterator().next()).orElseThrow();
+        KubernetesMinor next = running.kubernetesMinor().next();
+        String target = "v" + next + ".2+k3s1";
+        requestDeprecatedApi("192.168.5.12", new DeprecatedApi("later/v1beta1", "widgets", Optional.of(next.next())));
+        requestDeprecatedApi("192.168.5.13", new DeprecatedApi("batch/v1beta1", "cronjobs", Optional.of(next)));
+
+        assertEquals(ExitCodes.USAGE, run("upgrade", plan, "--k3s-version", "latest"));
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("upgrade", plan, "--k3s-version", "v" + next.next() + ".0+k3s1", "--ignore-compatibility"),
+                this::output);
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan, "--k3s-version", target), this::output);
+        assertTrue(err.toString().contains("lists: batch/v1beta1 cronjobs."), this::output);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("upgrade", plan, "--k3s-version", target, "--ignore-compatibility", "--dry-run"),
+                this::output);
+        assertEquals(before, versions());
+        assertEquals(
+                List.of(), adapters.useCases().manageSnapshots().list(spec()).all());
+
+        // Leave the cluster as a run would that was interrupted after the first server.
+        PreparedPlan interrupted = adapters.useCases()
+                .upgradeCluster()
+                .plan(spec(), new UpgradeCluster.Options(K3sVersion.parse(target), false, true))
+                .without(Set.of(StepId.of("node2/upgrade")));
+        assertEquals(
+                RunEvent.Outcome.READY,
+                adapters.useCases()
+                        .runPlan()
+                        .start(interrupted, RunEvent.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
+        assertEquals(Set.of(running.toString(), target), versions());
+
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertEquals(
+                List.of("node2", "node3", "node4"),
+                out.toString()
+                        .lines()
+                        .filter(line -> line.matches(".* node\\d/upgrade +Done .*"))
+                        .map(line -> line.replaceAll(".* (node\\d)/upgrade.*", "$1"))
+                        .toList(),
+                this::output);
+        assertEquals(Set.of(target), versions());
+        assertEquals(1, adapters.useCases().manageSnapshots().list(spec()).all().size());
+    }
+
+    @Test
+    void upgradesMinorVersionAndComponentsInOneRunOnceTheySupportIt() throws Exception {
+        ClusterDraft draft = adapters.wizardDraft();
+        adapters.planFiles().write(draft, Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        KubernetesMinor minor =
+                K3sVersion.parse(old.k3s().version()).orElseThrow().kubernetesMinor();
+        Releases.K3s k3s = old.k3s().withVersion("v" + minor.next() + ".1+k3s1").orElseThrow();
+        adapters.homelab().setBundledReleases(withNewTraefik(old.withK3s(k3s), minor));
+
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
+        assertTrue(err.toString().contains("does not support Kubernetes " + minor.next()), this::output);
+        assertEquals(Set.of(old.k3s().version()), versions());
+
+        adapters.homelab().setBundledReleases(withNewTraefik(old.withK3s(k3s), minor.next()));
+        assertEquals(ExitCodes.CHANGES, run("upgrade", plan, "--dry-run"), this::output);
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+
+        assertTrue(out.toString().contains("not checked: kube-vip, metallb, sealed-secrets, traefik"), this::output);
+        List<String> changed = out.toString()
+                .lines()
+                .filter(line -> line.matches(".*/\\S+ +Done .*"))
+                .toList();
+        assertEquals(
+                3,
+                changed.stream()
+                        .filter(line -> line.matches(".* node\\d/\\S+ +Done .*") && !line.contains("images"))
+                        .count(),
+                () -> "each node is changed once: " + changed);
+        assertEquals(Set.of(k3s.version()), versions());
+        assertTrue(api().objects()
+                .get(TraefikManifests.DEPLOYMENT)
+                .orElseThrow()
+                .content()
+                .toString()
+                .contains("traefik:v99.0.0"));
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+        assertFalse(out.toString().contains("Newer versions"), this::output);
+    }
+
+    /**
+     * Returns the releases with a newer Traefik, and with all known ranges of Kubernetes versions ending at the given
+     * one.
+     */
+    private static Releases withNewTraefik(Releases base, KubernetesMinor newestSupported) {
+        Map<String, Releases.Component> components = new HashMap<>(base.components());
+        components.replaceAll((name, release) -> name.equals("traefik")
+                ? new Releases.Component("v99.0.0", "docker.io/library/traefik:v99.0.0", release.files())
+                : new Releases.Component(
+                        release.version(),
+                        release.image(),
+                        release.files(),
+                        release.kubernetes().map(range -> new KubernetesMinor.Range(range.oldest(), newestSupported))));
+        return new Releases(base.k3s(), base.kubeVip(), components);
+    }
+
+    private void requestDeprecatedApi(String server, DeprecatedApi api) {
+        SimulatedWorld world = adapters.homelab().world();
+        world.withLock(now -> {
+            world.cluster()
+                    .findApiServer(Ipv4.of(server), now)
+                    .orElseThrow()
+                    .service()
+                    .requestDeprecatedApi(api);
+            return api;
+        });
     }
 
     private NodeClient shell(NodeSpec node) throws Exception {

@@ -14,6 +14,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Arch;
+import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
@@ -198,7 +199,13 @@ final class ReleasesParser {
         addFile(files, title, "ha", component.ha());
         addFile(files, title, "crds", component.crds());
         addFile(files, title, "rbac", component.rbac());
-        components.put(name, new Releases.Component(component.version(), component.image(), files));
+        components.put(
+                name,
+                new Releases.Component(
+                        component.version(),
+                        component.image(),
+                        files,
+                        Optional.ofNullable(component.kubernetes()).flatMap(KubernetesMinor.Range::parse)));
     }
 
     private void addFile(Map<String, ReleaseFile> files, String title, String key, ReleasesYaml.@Nullable Entry entry)

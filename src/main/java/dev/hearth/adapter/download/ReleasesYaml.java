@@ -3,6 +3,7 @@ package dev.hearth.adapter.download;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hearth.domain.release.KubernetesMinor;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +55,13 @@ record ReleasesYaml(
             @Nullable Entry manifest,
             @Nullable Entry ha,
             @Nullable Entry crds,
-            @Nullable Entry rbac) {
+            @Nullable Entry rbac,
+            @Nullable String kubernetes) {
         Component {
             requirePresent(version, "version");
+            if (kubernetes != null && KubernetesMinor.Range.parse(kubernetes).isEmpty()) {
+                throw new IllegalArgumentException("kubernetes must be a range such as 1.33-1.36");
+            }
         }
     }
 

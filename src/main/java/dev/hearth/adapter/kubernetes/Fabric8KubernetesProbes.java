@@ -4,6 +4,7 @@ package dev.hearth.adapter.kubernetes;
 import dev.hearth.adapter.TimeLimiter;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.DeprecatedApi;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.KubernetesProbes;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -109,6 +110,11 @@ final class Fabric8KubernetesProbes implements KubernetesProbes {
             }
             return true;
         });
+    }
+
+    @Override
+    public List<DeprecatedApi> requestedDeprecatedApis() throws ProblemException, InterruptedException {
+        return DeprecatedApi.parseMetrics(errorMapper.execute("/metrics", () -> requireFound("/metrics")));
     }
 
     private static String podPath(ObjectRef pod) {

@@ -244,6 +244,11 @@ public enum ProblemCode {
     /** Arguments: {@code node}, {@code found} (the running k3s version), {@code required} (the planned version). */
     K3S_OTHER_MINOR,
     K3S_DOWNGRADE,
+    /** Arguments: {@code found} (the version in releases.yaml), {@code required} (the requested version). */
+    K3S_VERSION_UNLISTED,
+    /** Arguments: {@code version} (the new minor version), {@code found} (the components or APIs). */
+    KUBERNETES_VERSION_UNSUPPORTED,
+    REMOVED_API_IN_USE,
     /** Arguments: {@code vip}, {@code mac} (the MAC address of the device that uses the VIP). */
     VIP_TAKEN,
     /** Arguments: {@code address} (the ingress IP), {@code mac} (the MAC address of the device that uses it). */

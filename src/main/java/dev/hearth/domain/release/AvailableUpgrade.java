@@ -15,10 +15,7 @@ import java.util.stream.Stream;
  * @param platform whether the cluster has platform components in addition to the control plane
  */
 public record AvailableUpgrade(Releases current, Releases newest, boolean platform) {
-    /**
-     * Returns the newer components other than k3s, with their versions. An upgrade adds them to the plan, and a repair
-     * installs them.
-     */
+    /** Returns the newer components other than k3s, with their versions. */
     public SortedMap<String, String> newerComponents() {
         SortedMap<String, String> newer = current.findNewerIn(newest);
         newer.keySet().removeIf(name -> name.equals("k3s") || !(platform || name.equals("kube-vip")));
@@ -26,10 +23,10 @@ public record AvailableUpgrade(Releases current, Releases newest, boolean platfo
     }
 
     /**
-     * Returns the k3s release to upgrade to. If the nodes cannot move to the newest release (it has another minor
-     * version, or is older than theirs), they stay on the cluster's own release so that the other components can be
-     * upgraded. If no other component has an upgrade, the newest release is returned anyway, so that the upgrade fails
-     * with the reason.
+     * Returns the k3s release to upgrade to. If the nodes cannot move to the newest release (it would skip a minor
+     * version, or is older than theirs), the cluster's own release or the newest running one is used, provided that it
+     * completes a minor upgrade or lets the other components be upgraded. Otherwise the newest release is returned
+     * anyway, so that the upgrade fails with the reason.
      *
      * @param running the k3s versions on the nodes
      */
@@ -38,10 +35,10 @@ public record AvailableUpgrade(Releases current, Releases newest, boolean platfo
                 .flatMap(text -> K3sVersion.parse(text).stream())
                 .max(Comparator.naturalOrder())
                 .flatMap(version -> newest.k3s().withVersion(version.toString()));
-        Stream<Releases.K3s> candidates = newerComponents().isEmpty()
-                ? Stream.empty()
-                : Stream.concat(Stream.of(newest.k3s(), current.k3s()), newestRunning.stream());
-        return candidates
+        Stream<Releases.K3s> fallbacks = Stream.concat(Stream.of(current.k3s()), newestRunning.stream())
+                .filter(fallback -> !newerComponents().isEmpty()
+                        || running.stream().anyMatch(version -> !K3sVersion.isSameMinor(version, fallback.version())));
+        return Stream.concat(Stream.of(newest.k3s()), fallbacks)
                 .filter(candidate -> K3sVersion.canAllUpgradeTo(running, candidate.version()))
                 .findFirst()
                 .orElse(newest.k3s());

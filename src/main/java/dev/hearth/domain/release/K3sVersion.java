@@ -44,9 +44,14 @@ public record K3sVersion(int major, int minor, int patch, int build) implements 
                         .isPresent();
     }
 
-    /** Returns whether the given version is a newer patch or build of the same minor version. */
+    public KubernetesMinor kubernetesMinor() {
+        return new KubernetesMinor(major, minor);
+    }
+
+    /** Returns whether the given version is newer and has the same or the next minor version. None may be skipped. */
     public boolean canUpgradeTo(K3sVersion newer) {
-        return isSameMinor(newer) && compareTo(newer) < 0;
+        return compareTo(newer) < 0
+                && (isSameMinor(newer) || kubernetesMinor().next().equals(newer.kubernetesMinor()));
     }
 
     /** Returns whether every running version equals the planned one or can be upgraded to it. */

@@ -30,6 +30,10 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
         this(k3s, kubeVip, components, Optional.empty());
     }
 
+    public Releases withK3s(K3s other) {
+        return new Releases(other, kubeVip, components, exampleAppImage);
+    }
+
     /** Returns whether there is an entry for the named platform component. */
     public boolean contains(String name) {
         return components.containsKey(name);
@@ -153,10 +157,20 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
      *
      * @param image null if the manifest specifies its own images
      * @param files the files by key, such as {@code manifest} or {@code crds}
+     * @param kubernetes the Kubernetes versions that upstream supports or tests; empty if they are not known
      */
-    public record Component(String version, @Nullable String image, Map<String, ReleaseFile> files) {
+    public record Component(
+            String version,
+            @Nullable String image,
+            Map<String, ReleaseFile> files,
+            Optional<KubernetesMinor.Range> kubernetes) {
         public Component {
             files = Map.copyOf(files);
+        }
+
+        /** Creates a release whose supported Kubernetes versions are not known. */
+        public Component(String version, @Nullable String image, Map<String, ReleaseFile> files) {
+            this(version, image, files, Optional.empty());
         }
 
         /** Returns the HA manifest or the standard one. */

@@ -26,10 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Checks that Hearth supports the upgrade on every node. Only newer patch releases of the same minor version are
- * supported.
- */
+/** Checks that no node would be downgraded or skip a minor version. */
 final class CheckUpgradePathStep implements Step {
     private final ClusterSpec spec;
     private final String version;
@@ -70,12 +67,11 @@ final class CheckUpgradePathStep implements Step {
     }
 
     private Optional<ProblemCode> findBlocker(String running) {
-        Optional<K3sVersion> from = K3sVersion.parse(running);
-        Optional<K3sVersion> to = K3sVersion.parse(version);
-        if (from.isEmpty() || to.isEmpty() || !from.get().isSameMinor(to.get())) {
-            return running.equals(version) ? Optional.empty() : Optional.of(ProblemCode.K3S_OTHER_MINOR);
+        if (K3sVersion.canAllUpgradeTo(List.of(running), version)) {
+            return Optional.empty();
         }
-        return from.get().compareTo(to.get()) > 0 ? Optional.of(ProblemCode.K3S_DOWNGRADE) : Optional.empty();
+        return Optional.of(
+                K3sVersion.isSameMinor(running, version) ? ProblemCode.K3S_DOWNGRADE : ProblemCode.K3S_OTHER_MINOR);
     }
 
     @Override

@@ -41,7 +41,7 @@ final class TakePreUpgradeSnapshotStep implements Step {
         this.upgradesComponents = upgradesComponents;
         this.name = EtcdSnapshot.HEARTH_PREFIX + "before-" + version.replace('+', '-');
         this.ports = ports;
-        this.delegate = new TakeSnapshotStep(name, List.of(Edge.hard(UpgradePlanFactory.VERSIONS, "versions")), ports);
+        this.delegate = new TakeSnapshotStep(name, List.of(Edge.hard(CheckCompatibilityStep.ID, "versions")), ports);
     }
 
     @Override

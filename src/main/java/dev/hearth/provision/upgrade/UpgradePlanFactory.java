@@ -3,7 +3,6 @@ package dev.hearth.provision.upgrade;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
@@ -14,11 +13,14 @@ import dev.hearth.provision.k3s.ControlPlaneSteps;
 import dev.hearth.provision.step.StepIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates the plan of a k3s patch upgrade: servers first, then agents (Kubernetes version skew policy; docs/facts.md,
- * k3s: upgrades).
+ * Creates the plan of an upgrade: checks, a snapshot, the servers, the agents (Kubernetes version skew policy;
+ * docs/facts.md, k3s: upgrades), and then the components.
  */
 public final class UpgradePlanFactory {
     static final String COMPONENT = "upgrade";
@@ -29,27 +31,48 @@ public final class UpgradePlanFactory {
     /**
      * Returns the plan.
      *
-     * @param upgradesComponents whether other components are to be upgraded too; a subsequent repair run upgrades them,
-     *     and the snapshot that this plan takes covers that run as well
+     * @param repair the repair plan for the new component versions, which installs them; empty to upgrade only k3s
      */
-    public static Plan plan(ClusterSpec spec, Releases.K3s k3s, boolean upgradesComponents, StepPorts ports) {
+    public static Plan plan(ClusterSpec spec, UpgradeTarget target, Optional<Plan> repair, StepPorts ports) {
+        String version = target.k3s().version();
         List<NodeSpec> order =
                 Stream.concat(spec.servers().stream(), spec.agents().stream()).toList();
         List<Step> steps = new ArrayList<>();
         order.forEach(node -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, node, ports)));
         steps.add(new AccessClusterStep(spec, ports));
-        steps.add(new CheckUpgradePathStep(spec, k3s.version(), ports));
-        steps.add(ControlPlaneSteps.downloadK3s(spec, k3s, ports));
-        steps.add(new TakePreUpgradeSnapshotStep(spec, k3s.version(), upgradesComponents, ports));
+        steps.add(new CheckUpgradePathStep(spec, version, ports));
+        steps.add(new CheckCompatibilityStep(spec, target, ports));
+        steps.add(ControlPlaneSteps.downloadK3s(spec, target.k3s(), ports));
+        steps.add(new TakePreUpgradeSnapshotStep(
+                spec, version, !target.upgrade().newerComponents().isEmpty(), ports));
         List<Edge> members = new ArrayList<>();
         StepId previousStep = TakePreUpgradeSnapshotStep.ID;
         for (NodeSpec node : order) {
-            steps.add(new UpgradeNodeStep(spec, node, k3s.version(), previousStep, ports));
+            steps.add(new UpgradeNodeStep(spec, node, version, previousStep, ports));
             previousStep = upgradeStepId(node);
             members.add(Edge.hard(previousStep, "members"));
         }
-        steps.add(ControlPlaneSteps.verify(spec, members, ports));
+        steps.addAll(
+                repair.isPresent()
+                        ? remainingSteps(spec, repair.get(), steps, previousStep)
+                        : List.of(ControlPlaneSteps.verify(spec, members, ports)));
         return Plan.of(steps, true);
+    }
+
+    /**
+     * Returns the repair steps that the upgrade does not have yet. The uploads of k3s are omitted too, because they
+     * would compare the new binary with a checksum from before the upgrade.
+     */
+    private static List<Step> remainingSteps(
+            ClusterSpec spec, Plan repair, List<Step> upgradeSteps, StepId lastUpgrade) {
+        Set<StepId> uploads = spec.nodes().stream().map(StepIds::uploadK3s).collect(Collectors.toSet());
+        Set<StepId> present =
+                upgradeSteps.stream().map(step -> step.info().id()).collect(Collectors.toSet());
+        return repair.steps().stream()
+                .filter(step -> !present.contains(step.info().id())
+                        && !uploads.contains(step.info().id()))
+                .<Step>map(step -> new AfterNodeUpgradeStep(step, lastUpgrade, uploads))
+                .toList();
     }
 
     static StepId upgradeStepId(NodeSpec node) {

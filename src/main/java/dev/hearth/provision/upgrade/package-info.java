@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Upgrades an existing cluster to a newer k3s patch release: a snapshot first, then one node at a time. Tested in the
- * simulator.
+ * Upgrades an existing cluster by at most one minor version: checks, a snapshot, one node at a time, then the
+ * components. Tested in the simulator.
  */
 @NullMarked
 package dev.hearth.provision.upgrade;

@@ -2,6 +2,7 @@
 package dev.hearth.simulator.model;
 
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.release.DeprecatedApi;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.node.K3sConfig;
 import dev.hearth.node.K3sFlags;
@@ -65,6 +66,8 @@ public final class SimulatedK3sService {
 
     private String command = "server";
     private String version = "";
+    /** The deprecated APIs that were requested since the service was last started. */
+    private final List<DeprecatedApi> requestedDeprecatedApis = new ArrayList<>();
     /** Whether the service is restarted when it exits. */
     private boolean autoRestart = true;
 
@@ -93,6 +96,15 @@ public final class SimulatedK3sService {
     /** Simulates a manual edit of the unit's command line. */
     public void setCommand(String value) {
         command = value;
+    }
+
+    /** Simulates a client that requests a deprecated API from this server. */
+    public void requestDeprecatedApi(DeprecatedApi api) {
+        requestedDeprecatedApis.add(api);
+    }
+
+    List<DeprecatedApi> requestedDeprecatedApis() {
+        return List.copyOf(requestedDeprecatedApis);
     }
 
     /** Returns the version of the running process, even if the binary has since been replaced. */
@@ -283,6 +295,7 @@ public final class SimulatedK3sService {
         processStart = now;
         nextRetry = Instant.MIN;
         version = SimulatedArtifactRepository.installedK3sVersion(node);
+        requestedDeprecatedApis.clear();
         flags = new SimulatedK3sSettings(node, command).read().orElse(flags);
         log(now, "level=info msg=\"Starting k3s\"");
     }

@@ -6,6 +6,7 @@ import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.DeprecatedApi;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.KubernetesProbes;
 import java.time.Duration;
@@ -57,6 +58,11 @@ public final class SimulatedProbes implements KubernetesProbes {
             cluster.requireWritable();
             return node;
         });
+    }
+
+    @Override
+    public List<DeprecatedApi> requestedDeprecatedApis() throws ProblemException, InterruptedException {
+        return server.call((cluster, node, now) -> node.service().requestedDeprecatedApis());
     }
 
     private static boolean canReach(SimulatedNode from, SimulatedNode to, SimulatedCluster cluster, Instant now) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.release.Arch;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import java.net.URI;
@@ -53,6 +55,17 @@ class BuiltInReleasesIT {
                 current.exampleAppImage().orElseThrow(),
                 stored.exampleAppImage().orElseThrow());
         assertEquals(Map.of(), stored.findNewerIn(current));
+    }
+
+    @Test
+    void componentsSupportBundledKubernetesVersion() throws Exception {
+        Releases releases = read(DownloadSources.upstream());
+        KubernetesMinor minor =
+                K3sVersion.parse(releases.k3s().version()).orElseThrow().kubernetesMinor();
+
+        for (String name : List.of("cert-manager", "argo-cd")) {
+            assertTrue(releases.component(name).kubernetes().orElseThrow().contains(minor), name);
+        }
     }
 
     @Test

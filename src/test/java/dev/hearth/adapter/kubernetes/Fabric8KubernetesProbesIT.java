@@ -10,6 +10,8 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.release.DeprecatedApi;
+import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.port.KubernetesProbes;
 import java.time.Duration;
 import java.util.List;
@@ -64,6 +66,25 @@ class Fabric8KubernetesProbesIT {
                 assertThrows(ProblemException.class, probes::requireWritable).problem();
         assertEquals(ProblemCode.ETCD_ALARM, alarm.code());
         assertEquals(RetryHint.AFTER_FIX, alarm.retry());
+    }
+
+    @Test
+    void readsRequestedDeprecatedApisFromMetrics() throws Exception {
+        server.reply("GET /metrics", 200, """
+                # TYPE apiserver_requested_deprecated_apis gauge
+                apiserver_requested_deprecated_apis{group="",removed_release="",resource="endpoints",subresource="",version="v1"} 1
+                apiserver_requested_deprecated_apis{group="batch",removed_release="1.25",resource="cronjobs",subresource="",version="v1beta1"} 1
+                apiserver_requested_deprecated_apis{group="batch",removed_release="1.25",resource="cronjobs",subresource="status",version="v1beta1"} 1
+                apiserver_request_total{group="apps",resource="deployments",version="v1"} 7
+                """);
+        assertEquals(
+                List.of(
+                        new DeprecatedApi("v1", "endpoints", Optional.empty()),
+                        new DeprecatedApi("batch/v1beta1", "cronjobs", KubernetesMinor.parse("1.25"))),
+                probes.requestedDeprecatedApis());
+
+        server.reply("GET /metrics", 404, status(404, "not found"));
+        assertThrows(ProblemException.class, probes::requestedDeprecatedApis);
     }
 
     @Test

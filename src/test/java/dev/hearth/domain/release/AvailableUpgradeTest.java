@@ -24,22 +24,20 @@ class AvailableUpgradeTest {
                 Map.of("argo-cd", new Releases.Component(argo, null, Map.of())));
     }
 
-    /**
-     * If the newest k3s is of another minor version, or the nodes already run a newer one, k3s is left as it is and
-     * only the other components are upgraded. A cluster whose nodes run two different minor versions cannot be
-     * upgraded.
-     */
+    /** If the newest k3s would skip a minor version or downgrade a node, the other components are still upgraded. */
     @ParameterizedTest
     @CsvSource({
         "v1.36.3,v1.36.5,'v1.36.3',v1.36.5,k3s",
-        "v1.36.3,v1.37.0,'v1.36.3',v1.36.3,''",
-        "v1.36.3,v1.37.0,'v1.36.1 v1.36.3',v1.36.3,k3s",
-        "v1.37.0,v1.37.1,'v1.36.3',v1.36.3,''",
+        "v1.36.3,v1.37.0,'v1.36.3',v1.37.0,k3s",
+        "v1.36.3,v1.37.1,'v1.37.1 v1.36.3',v1.37.1,k3s",
+        "v1.36.3,v1.38.0,'v1.36.3',v1.36.3,''",
+        "v1.36.3,v1.38.0,'v1.36.1 v1.36.3',v1.36.3,k3s",
+        "v1.38.0,v1.38.1,'v1.36.3',v1.36.3,''",
         "v1.36.3,v1.36.5,'v1.36.9 v1.36.5',v1.36.9,k3s",
-        "v1.36.3,v1.37.1,'v1.37.0',v1.37.1,k3s",
-        "v1.36.3,v1.37.1,'v1.35.0 v1.36.3',v1.37.1,none"
+        "v1.36.3,v1.37.1,'v1.35.0 v1.36.3',v1.36.3,k3s",
+        "v1.36.3,v1.37.1,'v1.34.0 v1.36.3',v1.37.1,none"
     })
-    void upgradesComponentsWhenK3sCannotBeUpgraded(
+    void selectsK3sThatAllNodesCanReach(
             String current, String newest, String running, String expectedTarget, String expectedUpgrade) {
         AvailableUpgrade upgrade = new AvailableUpgrade(
                 releases(current + "+k3s1", "v1.0.0", "v3.1.0"), releases(newest + "+k3s1", "v1.0.1", "v3.2.0"), true);
@@ -55,12 +53,12 @@ class AvailableUpgradeTest {
     }
 
     @Test
-    void doesNotOfferMinorVersionUpgrade() {
+    void doesNotOfferToSkipMinorVersion() {
         AvailableUpgrade upgrade = new AvailableUpgrade(
-                releases("v1.36.3+k3s1", "v1.0.0", "v3.1.0"), releases("v1.37.0+k3s1", "v1.0.0", "v3.1.0"), true);
+                releases("v1.36.3+k3s1", "v1.0.0", "v3.1.0"), releases("v1.38.0+k3s1", "v1.0.0", "v3.1.0"), true);
         assertEquals(Map.of(), upgrade.upgradesFrom(Set.of("v1.36.3+k3s1")));
         assertEquals(
-                "v1.37.0+k3s1",
+                "v1.38.0+k3s1",
                 upgrade.selectK3sTarget(Set.of("v1.36.3+k3s1")).version(),
                 "the unsupported version is still selected, so that the error can name it");
     }

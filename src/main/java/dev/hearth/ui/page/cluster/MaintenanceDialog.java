@@ -217,7 +217,7 @@ final class MaintenanceDialog {
         };
     }
 
-    /** Lists the current k3s version of each outdated node and the components that a subsequent repair upgrades. */
+    /** Lists the current k3s version of each outdated node and the components that are upgraded afterwards. */
     private Node upgradeList() {
         VBox rows = new VBox(6);
         rows.setId("maintenance-versions");

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * An available upgrade: a newer k3s patch release, newer components, or both.
+ * An available upgrade: a newer k3s release, newer components, or both.
  *
  * @param members the nodes that do not run the target k3s version yet
- * @param components the component versions that a subsequent repair installs
+ * @param components the component versions that are installed after k3s
  */
 record UpgradeOffer(List<ClusterMember> members, K3sVersion target, SortedMap<String, String> components) {
     UpgradeOffer {

@@ -10,6 +10,7 @@ import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.release.DeprecatedApi;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
@@ -201,6 +202,11 @@ class K3sHealthTest {
         @Override
         public CommandResult exec(ObjectRef pod, String container, List<String> command, Duration timeout) {
             return new CommandResult(exitCodes.getOrDefault(pod.name(), 0), "", "");
+        }
+
+        @Override
+        public List<DeprecatedApi> requestedDeprecatedApis() {
+            return List.of();
         }
 
         @Override

@@ -299,7 +299,7 @@ class MaintenanceViewModelIT {
     }
 
     @Test
-    void offersOnlyPatchUpgrades() {
+    void offersUpgradeUnlessItSkipsMinorVersionOrDowngrades() {
         openCluster(2);
         fake.completeDryRun(Map.of());
         fake.reportNodes("True", "True");
@@ -313,7 +313,10 @@ class MaintenanceViewModelIT {
         assertEquals(
                 List.of(OperationType.UPGRADE),
                 started.stream().map(PreparedPlan::operation).toList());
-        for (String other : List.of("v1.35.9+k3s1", "v1.36.4+k3s1", "v1.36.2-rc1+k3s1")) {
+        fake.version = "v1.35.9+k3s1";
+        fake.reportNodes("True", "True");
+        assertEquals(Optional.of(List.of("v1.35.9+k3s1")), offeredUpgrade());
+        for (String other : List.of("v1.34.9+k3s1", "v1.36.4+k3s1", "v1.36.2-rc1+k3s1")) {
             fake.version = other;
             fake.reportNodes("True", "True");
             assertEquals(Optional.empty(), offeredUpgrade(), other);
@@ -331,7 +334,7 @@ class MaintenanceViewModelIT {
                 Optional.of(Map.of("kube-vip", "v99.0.0")),
                 model.upgradeProperty().getValue().map(UpgradeOffer::components));
         assertEquals(Optional.of(List.of()), offeredUpgrade());
-        fake.version = "v1.35.9+k3s1";
+        fake.version = "v1.34.9+k3s1";
         fake.reportNodes("True", "True");
         assertEquals(Optional.of(List.of()), offeredUpgrade(), "k3s stays");
     }

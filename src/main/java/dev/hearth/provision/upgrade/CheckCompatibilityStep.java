@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.upgrade;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.domain.release.KubernetesMinor;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks, before the first node gets a new minor version, that the components support that version and that no client
+ * uses an API that it removes.
+ */
+final class CheckCompatibilityStep implements Step {
+    static final StepId ID = StepId.of("cluster/compatibility");
+
+    private final ClusterSpec spec;
+    private final UpgradeTarget target;
+    private final StepPorts ports;
+
+    CheckCompatibilityStep(ClusterSpec spec, UpgradeTarget target, StepPorts ports) {
+        this.spec = spec;
+        this.target = target;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                ID,
+                UpgradePlanFactory.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(2), "/metrics"),
+                List.of(Edge.hard(UpgradePlanFactory.VERSIONS, "versions")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        String version = target.k3s().version();
+        Optional<KubernetesMinor> minor = K3sVersion.parse(version).map(K3sVersion::kubernetesMinor);
+        // Once a node has the new minor version there is no way back, so a resumed upgrade is never refused.
+        if (minor.isEmpty()
+                || ApiFailover.call(spec, ports, context, KubernetesApi::nodes).stream()
+                        .anyMatch(node -> K3sVersion.isSameMinor(node.kubeletVersion(), version))) {
+            return ProbeResult.satisfied(MessageKey.MINOR_ALREADY_RUNNING.of(version));
+        }
+        List<LocalizableMessage> evidence = new ArrayList<>();
+        Optional<Problem> unsupported = checkComponents(minor.get(), evidence);
+        Optional<Problem> removed = checkDeprecatedApis(minor.get(), context, evidence);
+        return unsupported
+                .or(() -> removed)
+                .filter(problem -> !target.ignoreCompatibility())
+                .<ProbeResult>map(ProbeResult.Impossible::new)
+                .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.clauses(evidence)));
+    }
+
+    /** Checks the component versions that the cluster has after the upgrade. */
+    private Optional<Problem> checkComponents(KubernetesMinor minor, List<LocalizableMessage> evidence) {
+        List<String> supported = new ArrayList<>();
+        List<String> unsupported = new ArrayList<>();
+        List<String> unknown = new ArrayList<>(List.of("kube-vip"));
+        if (target.upgrade().platform()) {
+            new TreeMap<>(target.upgrade().newest().components())
+                    .forEach((name, release) -> release.kubernetes()
+                            .ifPresentOrElse(
+                                    range -> (range.contains(minor) ? supported : unsupported)
+                                            .add(name + " " + release.version() + " (" + range + ")"),
+                                    () -> unknown.add(name)));
+        }
+        if (!supported.isEmpty()) {
+            evidence.add(MessageKey.MINOR_SUPPORTED.of(minor, supported));
+        }
+        evidence.add(MessageKey.MINOR_SUPPORT_UNKNOWN.of(unknown));
+        if (unsupported.isEmpty()) {
+            return Optional.empty();
+        }
+        evidence.add(MessageKey.MINOR_UNSUPPORTED.of(minor, unsupported));
+        return Optional.of(problem(ProblemCode.KUBERNETES_VERSION_UNSUPPORTED, minor, unsupported));
+    }
+
+    /** Asks every server, because each API server counts only the requests that it has served itself. */
+    private Optional<Problem> checkDeprecatedApis(
+            KubernetesMinor minor, StepContext context, List<LocalizableMessage> evidence)
+            throws ProblemException, InterruptedException {
+        Set<String> removed = new TreeSet<>();
+        List<String> checked = new ArrayList<>();
+        for (NodeSpec server : spec.servers()) {
+            try {
+                ports
+                        .apis()
+                        .open(server.address().toString(), context.require(OutputKeys.KUBECONFIG))
+                        .probes()
+                        .requestedDeprecatedApis()
+                        .stream()
+                        .filter(api -> api.isRemovedIn(minor))
+                        .forEach(api -> removed.add(api.toString()));
+                checked.add(server.name());
+            } catch (ProblemException e) {
+                if (!target.ignoreCompatibility()) {
+                    throw e;
+                }
+                evidence.add(MessageKey.REMOVED_APIS_UNKNOWN.of(
+                        server.name(), e.problem().code().id()));
+            }
+        }
+        if (!removed.isEmpty()) {
+            evidence.add(MessageKey.REMOVED_APIS_REQUESTED.of(minor, removed));
+            return Optional.of(problem(ProblemCode.REMOVED_API_IN_USE, minor, removed));
+        }
+        if (!checked.isEmpty()) {
+            evidence.add(MessageKey.NO_REMOVED_APIS_REQUESTED.of(minor, checked));
+        }
+        return Optional.empty();
+    }
+
+    private static Problem problem(ProblemCode code, KubernetesMinor minor, Collection<String> found) {
+        return Problem.blocking(code, Map.of("version", minor.toString(), "found", String.join(", ", found)));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}
