@@ -34,7 +34,7 @@ final class DnsSetupPane extends VBox {
                     .add(Buttons.withHelp(
                             Buttons.of(
                                     "dns-create",
-                                    Icon.LINK,
+                                    Icon.ADD,
                                     texts.get("dns.create"),
                                     () -> model.createRecord(platform, ingress)),
                             texts.get("help.dns-create", record)));

@@ -84,7 +84,12 @@ final class CertificateIssuerCard extends VBox {
                 "hmac-sha256");
         advanced.addOptional(shownFor(rfc2136, algorithm), algorithm.model());
         ChoiceRow overHttps = new ChoiceRow(
-                model.field("certificates.dns-over-https"), "certificates.dns-over-https", texts, "false", "true");
+                        model.field("certificates.dns-over-https"),
+                        "certificates.dns-over-https",
+                        texts,
+                        "false",
+                        "true")
+                .withLabelAbove();
         advanced.addOptional(shownFor(acme, overHttps), overHttps.model());
         getChildren().add(card);
     }
