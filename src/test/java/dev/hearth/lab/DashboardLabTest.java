@@ -56,7 +56,7 @@ class DashboardLabTest {
 
     @Test
     @Order(1)
-    void buildsTwoServersAndAddsThirdAfterReopening() throws Exception {
+    void buildsTwoServers() throws Exception {
         Lab.requireOffline("Route 53 and Git");
         FileTrees.delete(DEFAULT_HOME);
         SimulatedInternet.resetGitRepository();
@@ -72,6 +72,14 @@ class DashboardLabTest {
             window.assertHealthy("2 of 2 members healthy");
             window.screenshot("dashboard-built");
         }
+        FullPlatformFixture.assertWorking(files);
+    }
+
+    @Test
+    @Order(2)
+    void addsThirdServerAfterReopening() throws Exception {
+        String dnsSecret =
+                SimulatedInternet.route53User().get("secret_access_key").asText();
         try (LabWindow window = new LabWindow(HOME)) {
             window.openDashboard("home");
             Lab.report("seven Healthy cards after reopening, without a password", awaitAllHealthy(window));
@@ -87,7 +95,6 @@ class DashboardLabTest {
             }
         }
         KUBECTL.awaitHealthyServers(3);
-        FullPlatformFixture.assertWorking(files);
     }
 
     private static void build(LabWindow window, Path plan, String dnsSecret) {
@@ -119,6 +126,7 @@ class DashboardLabTest {
         window.keys().tabTo("nodes-host").replaceText("192.168.5.13");
         for (int step = 0; step < MAX_DIALOG_STEPS; step++) {
             boolean last = window.text("add-node-next").contains("Add node");
+            window.acceptContainerWarnings();
             window.screenshot("add-node-" + step);
             window.press("add-node-next");
             if (last) {
@@ -150,7 +158,7 @@ class DashboardLabTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"kube-vip", "sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd", "coredns", "k3s"})
-    @Order(2)
+    @Order(3)
     void showsFaultOnItsCardOnly(String name) {
         assertEquals(List.of("node1", "node2", "node3"), KUBECTL.nodeNames());
         ComponentFaults faults = new ComponentFaults(KUBECTL);

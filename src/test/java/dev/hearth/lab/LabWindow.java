@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
@@ -96,6 +97,16 @@ final class LabWindow implements AutoCloseable {
     void trustHostKeys() {
         await("the host key dialog", () -> exists("host-key-dialog"));
         press("host-key-trust");
+    }
+
+    /** Accepts the displayed preflight warnings that arise because containers have no kernel or clock of their own. */
+    void acceptContainerWarnings() {
+        List<String> checkBoxIds = Fx.get(() -> scene().getRoot().lookupAll(".check-box").stream()
+                .filter(node -> node instanceof CheckBox box && !box.isSelected() && NodeHelper.isTreeVisible(box))
+                .map(Node::getId)
+                .filter(id -> id != null && (id.contains("os-virt") || id.contains("time-sync")))
+                .toList());
+        checkBoxIds.forEach(id -> keys().tabTo(id).press(KeyCode.SPACE));
     }
 
     /** Presses Next and waits for the page. It trusts the host keys that the page's checks ask about. */

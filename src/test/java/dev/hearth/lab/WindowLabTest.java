@@ -15,7 +15,6 @@ import dev.hearth.ui.wizard.PageId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.MethodOrderer;
@@ -122,7 +121,8 @@ class WindowLabTest {
         window.await(
                 "the preflight checks",
                 () -> window.session().nodes().preflight().isResultCurrent());
-        acceptContainerWarnings();
+        window.acceptContainerWarnings();
+        assertEquals(0, window.tour().problemCount());
         window.advanceTo(PageId.CERTIFICATES);
     }
 
@@ -130,22 +130,6 @@ class WindowLabTest {
         keys.tabTo("ssh-user").replaceText("homelab");
         keys.tabTo("ssh-key").replaceText(Lab.SSH_KEY.toString());
         keys.tabTo("ssh-sudo-secret").type(Lab.SUDO_PASSWORD);
-    }
-
-    /**
-     * Accepts the preflight warnings that arise because containers have no kernel or clock of their own. No other
-     * preflight check may fail.
-     */
-    private void acceptContainerWarnings() {
-        for (String check : List.of("os-virt", "time-sync")) {
-            String checkBoxId = Fx.get(() -> window.scene().getRoot().lookupAll(".check-box").stream()
-                    .map(Node::getId)
-                    .filter(id -> id != null && id.contains(check))
-                    .findFirst()
-                    .orElseThrow());
-            keys.tabTo(checkBoxId).press(KeyCode.SPACE);
-        }
-        assertEquals(0, window.tour().problemCount());
     }
 
     /** Keeps the defaults: a private CA and no Git repository. */

@@ -10,6 +10,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Control;
 import javafx.scene.control.ListView;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -104,7 +105,7 @@ public final class ModalDialog extends StackPane {
         }
     }
 
-    /** Collects the tab stops. A control inside another control counts as part of it. */
+    /** Collects the tab stops. A control inside another control counts as part of it, except in a scroll pane. */
     private static void collectTabStops(Node node, List<Node> tabStops) {
         if (!node.isVisible() || node.isDisabled()) {
             return;
@@ -112,7 +113,8 @@ public final class ModalDialog extends StackPane {
         if (node.isFocusTraversable()) {
             tabStops.add(node);
         }
-        if (node instanceof Parent parent && !(node instanceof Control && node.isFocusTraversable())) {
+        boolean singleStop = node instanceof Control && node.isFocusTraversable() && !(node instanceof ScrollPane);
+        if (node instanceof Parent parent && !singleStop) {
             parent.getChildrenUnmodifiable().forEach(child -> collectTabStops(child, tabStops));
         }
     }

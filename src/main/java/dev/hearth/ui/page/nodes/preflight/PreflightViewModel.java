@@ -297,15 +297,17 @@ public final class PreflightViewModel {
                 return;
             }
             for (NodeSpec node : checkedSpec.map(ClusterSpec::nodes).orElse(List.of())) {
-                report.get().findings().stream()
-                        .filter(finding -> finding.node().equals(node.name())
-                                && finding.check().equals(SSH))
-                        .findFirst()
-                        .ifPresent(finding -> consumer.accept(
-                                node,
-                                Optional.ofNullable(finding.problem())
+                // When a node is added, the report lists an existing node only while it has a problem.
+                consumer.accept(
+                        node,
+                        report.get().findings().stream()
+                                .filter(finding -> finding.node().equals(node.name())
+                                        && finding.check().equals(SSH))
+                                .findFirst()
+                                .map(finding -> Optional.ofNullable(finding.problem())
                                         .map(NodeConnectionStatus::failed)
-                                        .orElse(NodeConnectionStatus.of(NodeConnectionStatus.State.CONNECTED))));
+                                        .orElse(NodeConnectionStatus.of(NodeConnectionStatus.State.CONNECTED)))
+                                .orElse(NodeConnectionStatus.UNTESTED));
             }
         }
     }

@@ -103,6 +103,14 @@ class MissingSecretFieldsTest {
         assertEquals(Step.CHECKS, model.stepProperty().getValue());
         type("of all");
         model.next();
+        assertEquals(
+                Optional.empty(),
+                model.missingSecrets()
+                        .fieldsProperty()
+                        .getValue()
+                        .getFirst()
+                        .problemProperty()
+                        .get());
         assertEquals(List.of(), model.nodes().preflight().unresolvedFindings());
         assertEquals(Secret.of("of all"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node1")));
         assertEquals(Secret.of("of node4 alone"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node4")));
