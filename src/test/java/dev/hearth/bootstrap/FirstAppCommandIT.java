@@ -73,6 +73,30 @@ class FirstAppCommandIT extends AbstractCommandTest {
     }
 
     @Test
+    void givesExampleAppItsOwnCertificateFromPrivateCa() throws Exception {
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles()
+                .write(
+                        draft.withNodes(draft.nodes().subList(0, 1))
+                                .withPlatform(draft.platform()
+                                        .withGit(adapters.wizardDraft()
+                                                .platform()
+                                                .git())),
+                        Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+
+        assertEquals(ExitCodes.OK, run("example-app", plan), this::output);
+
+        assertEquals(
+                Optional.of("hearth-ca"),
+                api().objects()
+                        .get(ExampleAppManifests.CERTIFICATE)
+                        .orElseThrow()
+                        .text("spec", "issuerRef", "name"));
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+    }
+
+    @Test
     void explainsWhatControlPlaneWithoutComponentsLacks() throws Exception {
         build(1, "control-plane");
         String secret = Files.writeString(folder.resolve("secret.yaml"), SECRET).toString();

@@ -22,6 +22,7 @@ import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.manifest.TraefikManifests;
@@ -206,6 +207,35 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         < out.toString().indexOf("node4/upgrade              Running"),
                 this::output);
         assertEquals(1, versions().size());
+    }
+
+    /** Scripts for earlier releases give the upgrade only the secrets of the nodes, and then run a repair. */
+    @Test
+    void leavesComponentsToRepairWhenGitTokenIsMissing() throws Exception {
+        ClusterDraft draft = adapters.initialDraft();
+        ClusterDraft.Git git = new ClusterDraft.Git("https", "https://git.home/home.git", "", "", "");
+        adapters.planFiles()
+                .write(
+                        draft.withNodes(draft.nodes().subList(0, 1))
+                                .withPlatform(draft.platform().withGit(git)),
+                        Path.of(plan));
+        adapters.secrets().put(SecretRef.gitToken(), Secret.of("token"));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+        adapters.secrets().remove(SecretRef.gitToken());
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        adapters.homelab()
+                .setBundledReleases(withNewTraefik(
+                        old, K3sVersion.parse(old.k3s().version()).orElseThrow().kubernetesMinor()));
+
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+
+        assertTrue(out.toString().contains("The plan now specifies"), this::output);
+        assertFalse(api().objects()
+                .get(TraefikManifests.DEPLOYMENT)
+                .orElseThrow()
+                .content()
+                .toString()
+                .contains("v99.0.0"));
     }
 
     @Test

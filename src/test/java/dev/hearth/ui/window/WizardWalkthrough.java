@@ -47,7 +47,7 @@ final class WizardWalkthrough {
                 () -> session().draft().lastRunProperty().get().isPresent());
         leavePage(PageId.RUN, "next");
         leavePage(PageId.DONE, "next");
-        for (String section : List.of("nodes", "network", "access", "backups", "history", "settings")) {
+        for (String section : List.of("nodes", "network", "access", "apps", "backups", "history", "settings")) {
             leavePage(PageId.CLUSTER, "section-" + section);
         }
         leavePage(PageId.CLUSTER, "open-page-network");
