@@ -34,6 +34,8 @@ public record ComponentCard(
         List<String> notChecked,
         List<String> pendingSteps) {
     public ComponentCard {
+        // Some projects omit the "v" in image tags or release names, but a version should look the same on every page.
+        version = version.matches("\\d+\\..*") ? "v" + version : version;
         nodes = List.copyOf(nodes);
         problems = List.copyOf(problems);
         warnings = List.copyOf(warnings);

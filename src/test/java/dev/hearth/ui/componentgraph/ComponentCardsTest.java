@@ -69,7 +69,7 @@ class ComponentCardsTest {
     void assignsSharedStepsToComponents() {
         assertEquals(K3S, steps.ownerOf(ordinal("node2/join-server")));
         assertEquals(SEALED_SECRETS, steps.ownerOf(ordinal("desktop/recovery-kit")));
-        assertEquals(CERT_MANAGER, steps.ownerOf(ordinal(WellKnownStepIds.RECOVERY_KIT_COMPLETE)));
+        assertEquals(TRAEFIK, steps.ownerOf(ordinal(WellKnownStepIds.RECOVERY_KIT_COMPLETE)));
     }
 
     @Test

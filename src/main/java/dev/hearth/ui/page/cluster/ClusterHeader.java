@@ -166,8 +166,7 @@ final class ClusterHeader extends VBox {
     private String stateKey(ClusterHealth found) {
         boolean partial = found.level(true) == ClusterHealth.Level.HEALTHY
                 && model.components().cardsProperty().getValue().stream()
-                        .anyMatch(card -> card.state() == ComponentState.UNKNOWN
-                                || !card.notChecked().isEmpty());
+                        .anyMatch(card -> card.state() == ComponentState.UNKNOWN);
         return partial ? "partly" : found.level(true).name().toLowerCase(Locale.ROOT);
     }
 

@@ -44,7 +44,7 @@ final class RepositoryCard extends VBox {
                 "git.kind",
                 texts,
                 Arrays.stream(RepositoryKind.values()).map(RepositoryKind::id).toArray(String[]::new));
-        Label kindHint = Labels.wrapping("", "h-muted", "h-small");
+        Label kindHint = Labels.wrapping("", "h-muted", "h-small", "h-choice-hint");
         kindHint.textProperty().bind(model.kind().map(selected -> texts.get("git.kind.what." + selected.id())));
         card.getChildren().addAll(kind, kindHint);
         Set<RepositoryKind> remote = EnumSet.of(RepositoryKind.SSH, RepositoryKind.HTTPS);

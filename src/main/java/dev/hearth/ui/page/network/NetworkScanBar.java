@@ -12,37 +12,44 @@ import java.time.InstantSource;
 import java.util.Map;
 import javafx.beans.value.ObservableValue;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /** The button that scans the network, and the age of the last scan. */
-final class NetworkScanBar extends HBox {
+final class NetworkScanBar extends VBox {
     private final NetworkScanViewModel model;
     private final Texts texts;
     private final InstantSource clock;
+    private final HBox buttons = new HBox(8);
     private final Button scanButton;
     private final ObservableValue<NetworkScanViewModel.State> displayedState;
     private final Label status = Labels.wrapping("", "h-small", "h-muted");
 
     NetworkScanBar(NetworkScanViewModel model, Texts texts, InstantSource clock) {
-        super(10);
+        super(4);
         this.model = model;
         this.texts = texts;
         this.clock = clock;
         scanButton = Buttons.of("scan", Icon.SEARCH, texts.get("scan.start"), model::toggleScan);
         Buttons.withHelp(scanButton, texts.get("help.scan")).setMinWidth(USE_PREF_SIZE);
         status.setId("scan-status");
-        HBox.setHgrow(status, Priority.ALWAYS);
-        setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(scanButton, status);
+        buttons.setAlignment(Pos.CENTER_LEFT);
+        buttons.getChildren().addAll(scanButton, Labels.spacer());
+        getChildren().addAll(buttons, status);
         displayedState = DelayedBusyIndicator.of(
                 model.stateProperty(), NetworkScanViewModel.State::isScanning, NetworkScanViewModel.State.NEVER);
         displayedState.addListener((observable, oldValue, newValue) -> updateStatus());
         model.stateProperty().subscribe(this::updateButton);
         model.occupancy().addListener((observable, oldValue, newValue) -> updateStatus());
         updateStatus();
+    }
+
+    /** Adds controls at the end of the scan button's row. */
+    void addControls(Node... controls) {
+        buttons.getChildren().addAll(controls);
     }
 
     /**

@@ -76,11 +76,9 @@ final class SubnetMapCard extends VBox {
         spacer.setVisible(false);
         StackPane cursorArea = new StackPane(spacer, cursorLabel);
         cursorArea.setAlignment(Pos.TOP_LEFT);
-        HBox toolbar = new HBox(8, scanBar, undo, zoomButtons());
-        HBox.setHgrow(scanBar, Priority.ALWAYS);
+        scanBar.addControls(undo, zoomButtons());
         undo.setMinWidth(USE_PREF_SIZE);
         undo.setAlignment(Pos.CENTER);
-        toolbar.setAlignment(Pos.CENTER_LEFT);
         table = new SubnetTable(texts, labels);
         table.setVisible(false);
         StackPane stack = new StackPane(map, table, placeholder);
@@ -101,7 +99,7 @@ final class SubnetMapCard extends VBox {
             tableMode = index == 1;
             show(model.claimsProperty().get());
         });
-        card = new Card(Icon.NETWORK, "", bar, stack, legend, cursorArea, toolbar).withHeaderControls(viewSwitch);
+        card = new Card(Icon.NETWORK, "", bar, stack, legend, cursorArea, scanBar).withHeaderControls(viewSwitch);
         card.setSpacing(8);
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);

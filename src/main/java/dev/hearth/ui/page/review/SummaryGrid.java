@@ -3,7 +3,12 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.fx.Fonts;
+import dev.hearth.ui.fx.TextMetrics;
 import java.util.List;
+import java.util.Optional;
+import javafx.beans.property.DoubleProperty;
+import javafx.beans.property.SimpleDoubleProperty;
 import javafx.geometry.VPos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
@@ -12,8 +17,13 @@ import javafx.scene.layout.Priority;
 
 /** A column of labeled values. Hidden while it has none. */
 final class SummaryGrid extends GridPane {
+    /** The font size of the style class h-small, in pixels. */
+    private static final double LABEL_FONT_SIZE = 12;
+
     private final Texts texts;
     private final String keyPrefix;
+    private final ColumnConstraints labels = new ColumnConstraints();
+    private final DoubleProperty labelWidth = new SimpleDoubleProperty();
     private List<PlatformSummary.Row> shown = List.of();
 
     /**
@@ -27,9 +37,16 @@ final class SummaryGrid extends GridPane {
         this.texts = texts;
         ColumnConstraints values = new ColumnConstraints();
         values.setHgrow(Priority.ALWAYS);
-        getColumnConstraints().addAll(new ColumnConstraints(), values);
+        getColumnConstraints().addAll(labels, values);
         managedProperty().bind(visibleProperty());
         setVisible(false);
+    }
+
+    /** Makes the label column at least as wide as that of another grid, so that stacked grids line up. */
+    void alignValuesWith(Optional<SummaryGrid> other) {
+        labels.minWidthProperty().unbind();
+        other.ifPresentOrElse(
+                grid -> labels.minWidthProperty().bind(grid.labelWidth), () -> labels.setMinWidth(USE_COMPUTED_SIZE));
     }
 
     void show(List<PlatformSummary.Row> rows) {
@@ -47,6 +64,8 @@ final class SummaryGrid extends GridPane {
             GridPane.setValignment(name, VPos.TOP);
             addRow(i, name, value);
         }
+        labelWidth.set(TextMetrics.maxWidth(
+                rows.stream().map(row -> texts.get(keyPrefix + row.key())).toList(), Fonts.TEXT, LABEL_FONT_SIZE));
         setVisible(!rows.isEmpty());
     }
 }

@@ -65,7 +65,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run that a test scripts event by event on a manual clock, with adapters that do no real work. */
+/**
+ * Controls the order and timing of run events: a test emits them one by one on a manual clock. It models no cluster. To
+ * test a page against a cluster, use {@link dev.hearth.ui.testing.SimulatedCluster}.
+ */
 public final class ScriptedRun {
     public static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
 

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.bootstrap.PracticeAdapters;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.ui.draft.DraftModel;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A control plane on the simulator, built by the real use cases, for tests of the pages that show a cluster. */
+public final class SimulatedCluster implements AutoCloseable {
+    public final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+    public final DraftModel draft;
+
+    /** Plans a cluster of up to three servers, and pins their host keys. */
+    public SimulatedCluster(int servers) throws ProblemException, InterruptedException {
+        ClusterDraft full = adapters.initialDraft();
+        ClusterDraft plan = full.withNodes(full.nodes().subList(0, servers))
+                .withPlatform(full.platform().withScope("control-plane"));
+        adapters.clusters().save(plan);
+        draft = new DraftModel(ClusterDraftValidator::validate, plan);
+        for (NodeSpec node : spec().nodes()) {
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    /** Returns a cluster whose build has succeeded. */
+    public static SimulatedCluster built(int servers) throws ProblemException, InterruptedException {
+        SimulatedCluster cluster = new SimulatedCluster(servers);
+        assertEquals(Optional.of(RunEvent.Outcome.READY), cluster.build().outcome());
+        return cluster;
+    }
+
+    public ClusterSpec spec() {
+        return draft.spec().orElseThrow();
+    }
+
+    /** Runs the build, and stores its plan and result in the draft as the Build page does. */
+    public RunState build() throws ProblemException, InterruptedException {
+        PreparedPlan prepared = adapters.useCases().buildCluster().plan(spec());
+        RunState result = run(prepared);
+        draft.preparedProperty().set(Optional.of(prepared));
+        draft.lastRunProperty().set(Optional.of(result));
+        return result;
+    }
+
+    /** Runs a plan to its end. */
+    public RunState run(PreparedPlan prepared) throws ProblemException, InterruptedException {
+        List<JournalEntry> entries = new CopyOnWriteArrayList<>();
+        adapters.useCases()
+                .runPlan()
+                .start(prepared, RunEvent.Mode.APPLY, entries::add, line -> {})
+                .await();
+        return RunState.replay(prepared.plan(), entries);
+    }
+
+    /** Returns the draft of a new session, which has seen no run. */
+    public DraftModel reopen() {
+        return new DraftModel(ClusterDraftValidator::validate, draft.get());
+    }
+
+    @Override
+    public void close() {
+        adapters.close();
+    }
+}
