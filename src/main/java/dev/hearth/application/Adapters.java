@@ -28,6 +28,7 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SecretsFileReader;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.preflight.LanScanner;
 import dev.hearth.preflight.PreflightFailureDiagnostics;
 import dev.hearth.preflight.SshPreflight;
@@ -83,6 +84,8 @@ public interface Adapters extends AutoCloseable {
     Keychain keychain();
 
     RecoveryKitStore recoveryKits();
+
+    SnapshotFileStore snapshotFiles();
 
     KubeconfigStore kubeconfigs();
 

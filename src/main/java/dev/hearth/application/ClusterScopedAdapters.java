@@ -8,11 +8,16 @@ import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.cluster.K3sTokens;
 import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
@@ -20,10 +25,12 @@ import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.LocalKubeconfig;
 import dev.hearth.provision.health.NodeIdentityCheck;
+import dev.hearth.provision.snapshot.SnapshotFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Binds the adapters to one cluster, in the form that steps and plan factories take. For use cases only. */
@@ -81,6 +88,21 @@ public final class ClusterScopedAdapters {
                 adapters.clusters().folder(spec.name()),
                 adapters.verificationCache(),
                 adapters.sealingKeyBits());
+    }
+
+    SnapshotFile snapshotFile(Path path, SecretRef passphrase) throws ProblemException {
+        Secret secret = adapters.secrets()
+                .find(passphrase)
+                .filter(found -> !found.isEmpty())
+                .orElseThrow(() -> Problem.blocking(
+                                ProblemCode.SNAPSHOT_FILE_PASSPHRASE_MISSING,
+                                Map.of("path", path.toString(), "name", passphrase.name()))
+                        .asException());
+        return new SnapshotFile(path, secret, snapshotFiles());
+    }
+
+    SnapshotFileStore snapshotFiles() {
+        return adapters.snapshotFiles();
     }
 
     /** Opens the API at the VIP. A missing kubeconfig is fetched from a server first. */

@@ -11,6 +11,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.snapshot.SnapshotPlanFactory;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -35,9 +36,13 @@ public class ManageSnapshots {
     /** Plans a snapshot on a running server. */
     public PreparedPlan planSnapshot(ClusterSpec spec) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
-        String name = EtcdSnapshot.HEARTH_PREFIX + TIMESTAMP.format(ports.now());
+        String name = nameAt(ports.now());
         return ports.prepareMaintenance(
                 spec, SnapshotPlanFactory.takePlan(spec, name, stepPorts), OperationType.SNAPSHOT);
+    }
+
+    static String nameAt(Instant time) {
+        return EtcdSnapshot.HEARTH_PREFIX + TIMESTAMP.format(time);
     }
 
     /** Returns the reason why the plan rules out a restore, if any. */

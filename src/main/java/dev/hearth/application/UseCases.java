@@ -87,6 +87,14 @@ public class UseCases {
         return new ManageSnapshots(ports);
     }
 
+    public DownloadSnapshot downloadSnapshot() {
+        return new DownloadSnapshot(ports);
+    }
+
+    public RestoreSnapshotFile restoreSnapshotFile() {
+        return new RestoreSnapshotFile(ports, adapters.planFiles());
+    }
+
     public CheckRecoveryKit checkRecoveryKit() {
         return new CheckRecoveryKit(ports, adapters.recoveryKits(), adapters.secrets(), adapters.clusters());
     }

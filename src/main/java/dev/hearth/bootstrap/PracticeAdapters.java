@@ -35,6 +35,7 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SecretsFileReader;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.preflight.DnsCredentialVerifier;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.simulator.SimulatedHomelab;
@@ -147,6 +148,11 @@ public final class PracticeAdapters implements Adapters {
     @Override
     public RemoteHosts hosts() {
         return homelab.hosts();
+    }
+
+    @Override
+    public SnapshotFileStore snapshotFiles() {
+        return homelab.snapshotFiles();
     }
 
     @Override

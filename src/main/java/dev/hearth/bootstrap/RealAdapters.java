@@ -10,6 +10,7 @@ import dev.hearth.adapter.kubernetes.Fabric8KubernetesApiFactory;
 import dev.hearth.adapter.network.IeeeMacVendors;
 import dev.hearth.adapter.network.WorkstationNetwork;
 import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
+import dev.hearth.adapter.recoverykit.AgeSnapshotFiles;
 import dev.hearth.adapter.ssh.JschRemoteHosts;
 import dev.hearth.adapter.ssh.OpenSshEnvironment;
 import dev.hearth.adapter.storage.AppFolders;
@@ -45,6 +46,7 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SecretsFileReader;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.preflight.DnsCredentialVerifier;
 import dev.hearth.support.Lazy;
 import dev.hearth.support.VerificationCache;
@@ -65,6 +67,7 @@ public final class RealAdapters implements Adapters {
     private final KubeconfigStore kubeconfigs;
 
     private final Lazy<RecoveryKitStore> recoveryKits;
+    private final Lazy<SnapshotFileStore> snapshotFiles;
     private final EngineClock clock = EngineClock.system();
 
     public RealAdapters(AppFolders folders, Map<String, String> environment, Path home) {
@@ -80,6 +83,7 @@ public final class RealAdapters implements Adapters {
 
         this.kubeconfigs = new LocalKubeconfigs(environment, home);
         this.recoveryKits = new Lazy<>(() -> new AgeRecoveryKits(home));
+        this.snapshotFiles = new Lazy<>(() -> new AgeSnapshotFiles(home));
     }
 
     /** Creates the adapters for the current user's environment and home folder. */
@@ -125,6 +129,11 @@ public final class RealAdapters implements Adapters {
     @Override
     public RemoteHosts hosts() {
         return hosts;
+    }
+
+    @Override
+    public SnapshotFileStore snapshotFiles() {
+        return snapshotFiles.get();
     }
 
     @Override

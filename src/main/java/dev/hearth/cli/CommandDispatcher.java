@@ -83,7 +83,15 @@ final class CommandDispatcher {
             case SnapshotListCommand command ->
                 command.run(plans, terminal, useCases.manageSnapshots(), adapters.clock());
             case SnapshotTakeCommand command -> command.run(plans, runner, useCases.manageSnapshots());
-            case SnapshotRestoreCommand command -> command.run(plans, runner, terminal, useCases.manageSnapshots());
+            case SnapshotDownloadCommand command -> command.run(plans, runner, terminal, useCases.downloadSnapshot());
+            case SnapshotRestoreCommand command ->
+                command.run(
+                        plans,
+                        runner,
+                        terminal,
+                        useCases.manageSnapshots(),
+                        useCases.restoreSnapshotFile(),
+                        adapters.preflight());
         };
     }
 

@@ -38,6 +38,7 @@ final class PlanRunner {
             ProblemCode.REMOVED_API_IN_USE,
             ProblemCode.SNAPSHOT_NOT_FOUND,
             ProblemCode.SNAPSHOT_SERVERS_AWAY,
+            ProblemCode.RESTORE_MACHINES_IN_USE,
             ProblemCode.LAST_SERVER,
             ProblemCode.REMOVAL_LOSES_QUORUM,
             ProblemCode.REMOVAL_WORSENS_QUORUM,

@@ -111,6 +111,11 @@ final class SecretPrompter {
         if (recovery.restore() != null) {
             promptIfMissing(SecretRef.restorePassphrase());
         }
+        promptForPassphrase(isNewPassphrase);
+    }
+
+    /** Prompts for the passphrase of the recovery kit and of snapshot files, twice if it is new. */
+    void promptForPassphrase(boolean isNewPassphrase) {
         SecretRef ref = SecretRef.recoveryPassphrase();
         while (store.find(ref).isEmpty()) {
             Optional<Secret> entered = readSecret(ref.name());

@@ -8,6 +8,11 @@ import picocli.CommandLine.Command;
         name = "snapshot",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {SnapshotListCommand.class, SnapshotTakeCommand.class, SnapshotRestoreCommand.class},
-        description = "List, take and restore etcd snapshots.")
+        subcommands = {
+            SnapshotListCommand.class,
+            SnapshotTakeCommand.class,
+            SnapshotDownloadCommand.class,
+            SnapshotRestoreCommand.class
+        },
+        description = "List, take, download and restore etcd snapshots.")
 final class SnapshotCommand {}

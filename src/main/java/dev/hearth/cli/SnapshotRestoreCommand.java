@@ -2,8 +2,20 @@
 package dev.hearth.cli;
 
 import dev.hearth.application.ManageSnapshots;
+import dev.hearth.application.RestoreSnapshotFile;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.port.Preflight;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,7 +27,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         mixinStandardHelpOptions = true,
         description =
-                "Restore the cluster from an etcd snapshot. All later changes are lost. If the restore is interrupted, run the same command again to resume.")
+                "Restore the cluster from an etcd snapshot. All later changes are lost, and volume data is not restored. If the restore is interrupted, run the same command again to resume.")
 final class SnapshotRestoreCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();
@@ -23,8 +35,21 @@ final class SnapshotRestoreCommand extends Subcommand {
     @Mixin
     ChangeOptions changes = new ChangeOptions();
 
-    @Parameters(index = "1", paramLabel = "NAME", description = "The snapshot, as shown by 'hearth snapshot list'.")
-    String name = "";
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "The snapshot, as shown by 'hearth snapshot list'.")
+    @Nullable
+    String name;
+
+    @Option(
+            names = "--from",
+            paramLabel = "SNAPSHOT_FILE",
+            description =
+                    "Instead of NAME, restore a file from 'hearth snapshot download' onto machines that have no cluster. If the plan file does not exist, it is created from this file.")
+    @Nullable
+    Path from;
 
     @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Confirm by repeating the name of the cluster.")
     @Nullable
@@ -33,11 +58,67 @@ final class SnapshotRestoreCommand extends Subcommand {
     @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
     boolean dryRun;
 
-    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, ManageSnapshots snapshots)
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            ManageSnapshots snapshots,
+            RestoreSnapshotFile restoreFile,
+            Preflight preflight)
             throws ProblemException, InterruptedException, CommandAbortedException {
+        if (from != null && name == null) {
+            return restoreFile(from, plans, runner, terminal, restoreFile, preflight);
+        }
+        if (from != null || name == null) {
+            terminal.printProblem(Problem.blocking(ProblemCode.SNAPSHOT_NAME_OR_FILE, Map.of()));
+            return ExitCodes.USAGE;
+        }
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
         new CommandPreconditions(terminal).requireConfirmation(confirm, spec.name(), dryRun);
         return runner.runMaintenance(snapshots.planRestore(spec, name), dryRun);
+    }
+
+    private int restoreFile(
+            Path file,
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            RestoreSnapshotFile restore,
+            Preflight preflight)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        if (Files.notExists(input.file())) {
+            createPlanFile(file, plans, terminal, restore);
+        }
+        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
+        CommandPreconditions preconditions = new CommandPreconditions(terminal);
+        preconditions.requireConfirmation(confirm, spec.name(), dryRun);
+        plans.prompter().promptForPassphrase(false);
+        runner.configure(changes, spec);
+        PreparedPlan prepared = restore.plan(spec, file, SecretRef.recoveryPassphrase());
+        if (!dryRun) {
+            preconditions.requirePreflight(preflight.inspect(spec), spec);
+        }
+        runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), plans.readDraft(input)));
+        int exitCode = runner.runMaintenance(prepared, dryRun);
+        if (exitCode == ExitCodes.OK && !dryRun && !terminal.isJson()) {
+            terminal.printMessage("cli.snapshots.restored", Map.of());
+        }
+        return exitCode;
+    }
+
+    private void createPlanFile(Path file, PlanLoader plans, Terminal terminal, RestoreSnapshotFile restore)
+            throws ProblemException, InterruptedException {
+        plans.secrets().loadFromFile(input.secrets, List.of());
+        plans.prompter().promptForPassphrase(false);
+        Optional<PlanFileStore.ReadResult> stored = restore.readPlan(file, SecretRef.recoveryPassphrase());
+        if (stored.isPresent()) {
+            plans.files().write(stored.get().draft(), input.file());
+            if (!terminal.isJson()) {
+                terminal.printMessage(
+                        "cli.snapshots.plan-created",
+                        Map.of("path", input.file().toString()));
+            }
+        }
     }
 }

@@ -21,6 +21,7 @@ abstract sealed class Subcommand implements Callable<Integer>
                 RepairCommand,
                 ReplicasCommand,
                 SealCommand,
+                SnapshotDownloadCommand,
                 SnapshotListCommand,
                 SnapshotRestoreCommand,
                 SnapshotTakeCommand,

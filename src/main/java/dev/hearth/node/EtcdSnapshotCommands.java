@@ -79,6 +79,18 @@ public final class EtcdSnapshotCommands {
                 .withTimeout(Duration.ofMinutes(5));
     }
 
+    /**
+     * Creates the directories of a server on which k3s has never run, accessible only to root as k3s would make them.
+     */
+    public static RemoteCommand createDirectories() {
+        return RemoteCommand.script(
+                        "create-snapshot-directory",
+                        "mkdir -p \"$1\" && umask 077 && mkdir -p \"$2\"",
+                        K3sPaths.DATA,
+                        K3sPaths.SNAPSHOTS)
+                .asRoot();
+    }
+
     public static RemoteCommand disableAndStop(String unit) {
         return RemoteCommand.script("disable-unit", STOP, unit).asRoot().withTimeout(Duration.ofMinutes(3));
     }

@@ -17,6 +17,7 @@ public record RestoreMarker(String snapshot, String state, String startedAt) {
     private static final String RESETTING = "resetting";
     private static final String RESTORED = "restored";
     private static final String CLEARED = "cleared";
+    private static final String JOINABLE = "joinable";
 
     public static RestoreMarker start(String snapshot, Instant now) {
         return new RestoreMarker(snapshot, RESETTING, String.valueOf(now.getEpochSecond()));
@@ -44,6 +45,15 @@ public record RestoreMarker(String snapshot, String state, String startedAt) {
     /** Returns the marker for the other servers once their data has been moved aside. */
     public RestoreMarker cleared() {
         return new RestoreMarker(snapshot, CLEARED, startedAt);
+    }
+
+    /** Returns the marker for a new machine once the old machines' Nodes are deleted, so that other nodes can join. */
+    public RestoreMarker joinable() {
+        return new RestoreMarker(snapshot, JOINABLE, startedAt);
+    }
+
+    public boolean isJoinable() {
+        return state.equals(JOINABLE);
     }
 
     public boolean isRestored() {

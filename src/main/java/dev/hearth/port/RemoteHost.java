@@ -3,6 +3,8 @@ package dev.hearth.port;
 
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.ProblemException;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 
 /** A Linux machine that is accessed over SSH. Implementations are thread-safe. */
@@ -29,4 +31,16 @@ public interface RemoteHost {
      */
     void upload(Path source, String target, String mode, String sha256, TransferListener listener)
             throws ProblemException, InterruptedException;
+
+    /** Like {@link #upload(Path, String, String, String, TransferListener)}, for a stream of the given size. */
+    void upload(StreamSource source, long size, String target, String mode, String sha256, TransferListener listener)
+            throws ProblemException, InterruptedException;
+
+    /**
+     * Reads a file as root and writes it to a stream, which stays open. The caller verifies the checksum.
+     *
+     * @throws IOException if writing to {@code target} fails
+     * @throws ProblemException COMMAND_FAILED if the file cannot be read, SSH_CONNECTION_LOST and others
+     */
+    void download(String source, OutputStream target) throws IOException, ProblemException, InterruptedException;
 }

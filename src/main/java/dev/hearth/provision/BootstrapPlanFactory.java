@@ -109,6 +109,21 @@ public final class BootstrapPlanFactory {
                 spec, plan(spec, releases, basePorts, services), header, basePorts.hosts(), labels);
     }
 
+    /** Returns the steps that build k3s and kube-vip, without the other components. */
+    public static List<Step> controlPlaneSteps(
+            ClusterSpec spec, Releases releases, StepPorts ports, DnsGitAndRecoveryPorts services) {
+        List<Component> controlPlane = Components.ALL.planned(spec, releases).stream()
+                .filter(Component::isControlPlane)
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        List<Edge> after = List.of();
+        for (Component component : controlPlane) {
+            steps.addAll(component.steps(new InstallContext(spec, releases, ports, services, after, steps, List.of())));
+            after = component.completionEdges(spec);
+        }
+        return RemediationSteps.prependTo(spec, steps, false, ports);
+    }
+
     private static List<Step> createSteps(
             Components components,
             ClusterSpec spec,

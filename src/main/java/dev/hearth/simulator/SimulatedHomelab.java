@@ -22,6 +22,7 @@ import dev.hearth.port.LocalSshSettings;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedArtifactRepository;
@@ -32,6 +33,7 @@ import dev.hearth.simulator.workstation.SimulatedClusterStore;
 import dev.hearth.simulator.workstation.SimulatedKeychain;
 import dev.hearth.simulator.workstation.SimulatedKubeconfigs;
 import dev.hearth.simulator.workstation.SimulatedRecoveryKits;
+import dev.hearth.simulator.workstation.SimulatedSnapshotFiles;
 import dev.hearth.simulator.workstation.SimulatedSshConfig;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -65,6 +67,7 @@ public final class SimulatedHomelab {
     private final KubeconfigStore kubeconfigs;
     private final SimulatedClusterStore clusters;
     private final RecoveryKitStore recoveryKits;
+    private final SnapshotFileStore snapshotFiles = new SimulatedSnapshotFiles();
     private final Keychain keychain;
 
     /**
@@ -323,6 +326,10 @@ public final class SimulatedHomelab {
 
     public ClusterStore clusters() {
         return clusters;
+    }
+
+    public SnapshotFileStore snapshotFiles() {
+        return snapshotFiles;
     }
 
     public RecoveryKitStore recoveryKits() {

@@ -8,10 +8,13 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.SecretStore;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedArtifactRepository;
@@ -20,6 +23,9 @@ import dev.hearth.simulator.model.SimulatedShell;
 import dev.hearth.simulator.model.SimulatedTransferStall;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +101,45 @@ final class SimulatedRemoteHost implements RemoteHost {
             world.sleep(Duration.ofSeconds(1));
             busy = world.withLock(now -> node.snapshots().isResetting());
         }
+    }
+
+    @Override
+    public void upload(
+            StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        checkSudoPassword();
+        world.sleep(ROUND_TRIP);
+        byte[] content;
+        try (InputStream in = source.open()) {
+            content = in.readAllBytes();
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", target))
+                            .withDetail(e.toString()),
+                    e);
+        }
+        if (!Sha256.hexOf(content).equals(sha256)) {
+            throw Problem.blocking(ProblemCode.UPLOAD_CORRUPT, Map.of("host", access.host(), "path", target))
+                    .asException();
+        }
+        world.withLock(now -> {
+            if (!node.isUp(now)) {
+                throw connectionLost();
+            }
+            node.write(target, new SimulatedNode.FileContent(Secret.of(content), mode), now);
+            return true;
+        });
+        transfer.onProgress(size, size);
+    }
+
+    @Override
+    public void download(String source, OutputStream target)
+            throws IOException, ProblemException, InterruptedException {
+        String content = new NodeClient(node.name(), this)
+                .runChecked(NodeCommands.readFile(source))
+                .stdout();
+        boolean corrupt = world.withLock(now -> world.hasFault(SimulatedFault.CORRUPT_DOWNLOAD));
+        target.write((corrupt ? content + "?" : content).getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

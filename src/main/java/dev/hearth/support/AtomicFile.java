@@ -2,7 +2,7 @@
 package dev.hearth.support;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryIteratorException;
@@ -46,6 +46,18 @@ public final class AtomicFile {
     }
 
     public static void replace(Path file, byte[] content, BeforeMoveHook hook) throws IOException {
+        AtomicFile.<RuntimeException>replaceStreaming(file, out -> out.write(content), hook);
+    }
+
+    /** Writes a file's new content. If it throws, the old content is kept. */
+    @FunctionalInterface
+    public interface ContentWriter<E extends Exception> {
+        void writeTo(OutputStream out) throws IOException, E;
+    }
+
+    /** Like {@link #replace}, for content that does not fit in memory. The writer may close its stream. */
+    public static <E extends Exception> void replaceStreaming(Path file, ContentWriter<E> content, BeforeMoveHook hook)
+            throws IOException, E {
         Path target = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
         Path folder = target.getParent();
         if (folder == null) {
@@ -59,11 +71,10 @@ public final class AtomicFile {
             if (!isPosix(folder)) {
                 WindowsAcl.restrictToOwner(temporary);
             }
+            try (OutputStream out = Files.newOutputStream(temporary)) {
+                content.writeTo(out);
+            }
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                ByteBuffer buffer = ByteBuffer.wrap(content);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
                 channel.force(true);
             }
             if (Files.exists(target)) {

@@ -27,6 +27,7 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SecretsFileReader;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.support.VerificationCache;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,6 +92,11 @@ public class ForwardingAdapters implements Adapters {
     @Override
     public Keychain keychain() {
         return simulator.keychain();
+    }
+
+    @Override
+    public SnapshotFileStore snapshotFiles() {
+        return simulator.snapshotFiles();
     }
 
     @Override

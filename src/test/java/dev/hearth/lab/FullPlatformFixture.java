@@ -19,6 +19,8 @@ import java.util.List;
 final class FullPlatformFixture {
     private static final String DOMAIN = "home.example.com";
 
+    static final String PASSPHRASE = "correct horse battery staple nine";
+
     private FullPlatformFixture() {}
 
     /**
@@ -28,7 +30,7 @@ final class FullPlatformFixture {
     static HearthCli prepare(Path directory, int servers) throws IOException {
         Lab.resetNodes(3);
         HearthCli hearth = HearthCli.in(directory);
-        hearth.addSecret("recovery/passphrase", "correct horse battery staple nine");
+        hearth.addSecret("recovery/passphrase", PASSPHRASE);
         if (Lab.isOffline()) {
             SimulatedInternet.resetGitRepository();
             hearth.addSecret(

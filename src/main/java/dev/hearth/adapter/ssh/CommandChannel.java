@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +38,12 @@ final class CommandChannel {
     private volatile @Nullable ChannelExec channel;
     private volatile boolean abandoned;
 
-    CommandChannel(SshSession session, CommandMarkers markers, int outputLimit) {
+    CommandChannel(SshSession session, CommandMarkers markers, int outputLimit, @Nullable Consumer<byte[]> stdoutSink) {
         this.session = session;
         this.out = new CommandOutputStream(markers, outputLimit, signals::add);
+        if (stdoutSink != null) {
+            out.redirectStdout(stdoutSink);
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a channel's stdout at the {@link CommandMarkers}:
@@ -20,6 +21,7 @@ final class CommandOutputStream extends OutputStream {
     private final Consumer<Signal> signals;
     private final Map<Section, BoundedOutput> sections = new EnumMap<>(Section.class);
     private Section section = Section.LOGIN;
+    private @Nullable Consumer<byte[]> stdoutSink;
     /** Text that may be the beginning of a marker. Latin-1 maps each byte to one character, whatever the encoding. */
     private String pending = "";
 
@@ -60,6 +62,11 @@ final class CommandOutputStream extends OutputStream {
         }
     }
 
+    /** Passes the command's stdout on as it arrives, without a limit, instead of keeping it. */
+    synchronized void redirectStdout(Consumer<byte[]> sink) {
+        stdoutSink = sink;
+    }
+
     @Override
     public void write(int b) {
         write(new byte[] {(byte) b}, 0, 1);
@@ -89,7 +96,11 @@ final class CommandOutputStream extends OutputStream {
 
     private void consume(int textLength, int markerLength) {
         byte[] text = pending.substring(0, textLength).getBytes(StandardCharsets.ISO_8859_1);
-        output(section).write(text, 0, text.length);
+        if (section == Section.STDOUT && stdoutSink != null) {
+            stdoutSink.accept(text);
+        } else {
+            output(section).write(text, 0, text.length);
+        }
         pending = pending.substring(textLength + markerLength);
     }
 

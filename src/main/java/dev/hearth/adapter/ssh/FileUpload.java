@@ -9,6 +9,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
 import java.io.IOException;
 import java.io.InputStream;
@@ -88,34 +89,55 @@ final class FileUpload {
     void send(Path source, String target, String mode, String sha256, TransferListener transfer)
             throws ProblemException, InterruptedException {
         long size = size(source);
-        RemoteCommand command = RemoteCommand.script(
-                        "upload", RECEIVE_SCRIPT, target, mode, sha256.toLowerCase(Locale.ROOT), Long.toString(size))
-                .asRoot()
-                .withTimeout(timeout);
-        Problem stalled = Problem.blocking(
-                ProblemCode.UPLOAD_STALLED, Map.of("host", host.access().host(), "path", target));
         CommandResult result;
-        try (TransferWatchdog watchdog = TransferWatchdog.start(transfer, stalled, TransferWatchdog.STALL_AFTER)) {
-            result = host.run(command, stdin -> streamFile(source, size, stdin, watchdog));
+        try {
+            result = transfer(() -> Files.newInputStream(source), size, target, mode, sha256, transfer);
         } catch (UncheckedIOException e) {
-            throw unreadable(source, e);
+            throw unreadable(source.toString(), e);
         }
         if (result.exitCode() == EXIT_CHECKSUM_MISMATCH && !isSourceIntact(source, sha256)) {
             throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
                     .withDetail(result.stdout().strip())
                     .asException();
         }
+        requireSuccess(result, target, size);
+    }
+
+    void send(StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        try {
+            requireSuccess(transfer(source, size, target, mode, sha256, transfer), target, size);
+        } catch (UncheckedIOException e) {
+            throw unreadable(target.substring(target.lastIndexOf('/') + 1), e);
+        }
+    }
+
+    private CommandResult transfer(
+            StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        RemoteCommand command = RemoteCommand.script(
+                        "upload", RECEIVE_SCRIPT, target, mode, sha256.toLowerCase(Locale.ROOT), Long.toString(size))
+                .asRoot()
+                .withTimeout(timeout);
+        Problem stalled = Problem.blocking(
+                ProblemCode.UPLOAD_STALLED, Map.of("host", host.access().host(), "path", target));
+        try (TransferWatchdog watchdog = TransferWatchdog.start(transfer, stalled, TransferWatchdog.STALL_AFTER)) {
+            return host.run(command, stdin -> stream(source, size, stdin, watchdog));
+        }
+    }
+
+    private void requireSuccess(CommandResult result, String target, long size) throws ProblemException {
         if (!result.isSuccess()) {
             throw toProblem(result, target, size).asException();
         }
     }
 
-    private static void streamFile(Path source, long size, OutputStream stdin, TransferListener transfer)
+    private static void stream(StreamSource source, long size, OutputStream stdin, TransferListener transfer)
             throws IOException {
         byte[] chunk = new byte[CHUNK_SIZE];
         long sentBytes = 0;
         transfer.onProgress(0, size);
-        try (InputStream in = Files.newInputStream(source)) {
+        try (InputStream in = source.open()) {
             for (int count = in.read(chunk); count > 0; count = in.read(chunk)) {
                 stdin.write(chunk, 0, count);
                 sentBytes += count;
@@ -140,7 +162,7 @@ final class FileUpload {
             }
             return intact;
         } catch (IOException e) {
-            throw unreadable(source, e);
+            throw unreadable(source.toString(), e);
         }
     }
 
@@ -182,13 +204,13 @@ final class FileUpload {
         try {
             return Files.size(source);
         } catch (IOException e) {
-            throw unreadable(source, e);
+            throw unreadable(source.toString(), e);
         }
     }
 
-    private static ProblemException unreadable(Path source, Exception e) {
+    private static ProblemException unreadable(String source, Exception e) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString()))
+                Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source))
                         .withDetail(e.toString()),
                 e);
     }

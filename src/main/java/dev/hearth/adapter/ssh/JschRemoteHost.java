@@ -11,8 +11,10 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs commands and uploads files on one host over its shared SSH connection. */
@@ -29,8 +32,15 @@ final class JschRemoteHost implements RemoteHost {
 
     private final SshConnection connection;
     private final SshSettings settings;
+    /** Receives the standard output of commands, which is then missing from their results. */
+    private final @Nullable Consumer<byte[]> stdoutSink;
 
     JschRemoteHost(SshConnection connection) {
+        this(connection, null);
+    }
+
+    private JschRemoteHost(SshConnection connection, @Nullable Consumer<byte[]> stdoutSink) {
+        this.stdoutSink = stdoutSink;
         this.connection = connection;
         this.settings = connection.connector().settings();
     }
@@ -43,6 +53,21 @@ final class JschRemoteHost implements RemoteHost {
     @Override
     public CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException {
         return run(command, StdinSource.of(command.input()));
+    }
+
+    @Override
+    public void upload(
+            StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        new FileUpload(this, settings.uploadTimeout()).send(source, size, target, mode, sha256, transfer);
+    }
+
+    @Override
+    public void download(String source, OutputStream target)
+            throws IOException, ProblemException, InterruptedException {
+        try (FileDownload download = new FileDownload(target)) {
+            download.receive(new JschRemoteHost(connection, download::write), source, settings.uploadTimeout());
+        }
     }
 
     @Override
@@ -130,7 +155,7 @@ final class JschRemoteHost implements RemoteHost {
         String script = CommandWrapper.needsSudo(access(), command.runAsRoot())
                 ? CommandWrapper.sudoScript(command.argv(), markers, command.timeout(), password != null)
                 : CommandWrapper.script(command.argv(), markers, command.timeout());
-        CommandChannel channel = new CommandChannel(session, markers, settings.outputLimit());
+        CommandChannel channel = new CommandChannel(session, markers, settings.outputLimit(), stdoutSink);
         session.beginCommand();
         SharedFuture<CommandChannel.Completion> pending =
                 SharedFuture.start("ssh " + access().destination() + " " + command.name(), () -> {

@@ -12,7 +12,10 @@ import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +70,19 @@ final class CachingRemoteHosts implements RemoteHosts {
         @Override
         public CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException {
             return owner.run(host, command);
+        }
+
+        @Override
+        public void upload(
+                StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+                throws ProblemException, InterruptedException {
+            host.upload(source, size, target, mode, sha256, transfer);
+        }
+
+        @Override
+        public void download(String source, OutputStream target)
+                throws IOException, ProblemException, InterruptedException {
+            host.download(source, target);
         }
 
         @Override

@@ -20,7 +20,11 @@ public enum OperationType {
     EXAMPLE_APP,
     EXAMPLE_APP_REMOVAL,
     SNAPSHOT,
+    /** Takes an etcd snapshot and saves it, encrypted, on this computer. */
+    DOWNLOAD,
     RESTORE,
+    /** Restores a downloaded snapshot onto machines without a cluster. */
+    RESTORE_FILE,
     UPGRADE;
 
     /** Returns whether a successful run means that the cluster matches its plan. */

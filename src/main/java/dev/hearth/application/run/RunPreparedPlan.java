@@ -101,7 +101,7 @@ public class RunPreparedPlan {
      * run that found nothing to do.
      */
     public void recordSuccess(PreparedPlan prepared, Instant at) throws ProblemException {
-        if (prepared.appliesClusterPlan()) {
+        if (prepared.appliesClusterPlan() || prepared.operation() == OperationType.RESTORE_FILE) {
             clusters.markBuilt(prepared.spec().name(), at);
         }
         Optional<Releases> pinned = prepared.releasesToPin();

@@ -257,6 +257,7 @@ public enum MessageKey {
     // etcd snapshots
     SNAPSHOT_FOUND("name", "node"),
     SNAPSHOT_SAVED("name", "node", "bytes"),
+    SNAPSHOT_DOWNLOADED("path", "bytes"),
     SNAPSHOT_TOO_OLD,
     SNAPSHOT_RESTORED("name", "node"),
     SNAPSHOT_NOT_RESTORED("node"),

@@ -241,6 +241,23 @@ public enum ProblemCode {
     /** Arguments: {@code node}, {@code name} (of the snapshot). */
     SNAPSHOT_REFUSED,
     RESTORE_UNFINISHED,
+    /** Arguments: {@code nodes}. */
+    RESTORE_MACHINES_IN_USE,
+    SNAPSHOT_NAME_OR_FILE,
+    /** Arguments: {@code node}, {@code name} (of the snapshot). */
+    SNAPSHOT_DOWNLOAD_CORRUPT,
+    SNAPSHOT_FILE_REFUSED,
+    /** Arguments: {@code path}. */
+    SNAPSHOT_FILE_UNWRITABLE,
+    SNAPSHOT_FILE_UNREADABLE,
+    SNAPSHOT_FILE_IN_USE,
+    SNAPSHOT_FILE_PASSPHRASE_WRONG,
+    /** Arguments: {@code path}, {@code name} (of the secret). */
+    SNAPSHOT_FILE_PASSPHRASE_MISSING,
+    /** Arguments: {@code path}, {@code found} (the file's cluster), {@code name} (of the planned cluster). */
+    SNAPSHOT_FILE_OF_OTHER_CLUSTER,
+    /** Arguments: {@code path}, {@code found} and {@code required} (k3s versions), {@code folder}. */
+    SNAPSHOT_FILE_OTHER_MINOR,
     /** Arguments: {@code node}, {@code found} (the running k3s version), {@code required} (the planned version). */
     K3S_OTHER_MINOR,
     K3S_DOWNGRADE,

@@ -56,6 +56,13 @@ public final class K3sTokens {
         return full.substring(0, full.indexOf("::") + 2) + "node:" + agentPassword.revealText();
     }
 
+    /** Returns the part before the double colon, which identifies the cluster. */
+    public static String caHashPrefix(Secret token) {
+        String text = token.revealText();
+        int end = text.indexOf("::");
+        return end < 0 ? text : text.substring(0, end);
+    }
+
     /** Returns the part after the last colon. */
     public static String password(String token) {
         return token.substring(token.lastIndexOf(':') + 1);

@@ -14,6 +14,7 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads the journal of a k3s service that a step is waiting for, and explains the wait. */
 public final class K3sStartupDiagnosis {
@@ -22,6 +23,9 @@ public final class K3sStartupDiagnosis {
     private static final Duration FIRST_READ_AFTER = Duration.ofSeconds(5);
 
     private static final Duration MAX_AGE = Duration.ofMinutes(3);
+
+    /** Matches less than 100,000 free KiB. etcd cannot start without room for a 64 MB log file. */
+    private static final Pattern ALMOST_NO_SPACE = Pattern.compile("[0-9]{1,5} ");
 
     private K3sStartupDiagnosis() {}
 
@@ -34,6 +38,10 @@ public final class K3sStartupDiagnosis {
      */
     public static ProbeResult explain(StepContext context, NodeSpec node, NodeClient shell, ProbeResult.Needed pending)
             throws ProblemException, InterruptedException {
+        Optional<Problem> diskFull = findFullDisk(context, node, shell);
+        if (diskFull.isPresent()) {
+            return new ProbeResult.Impossible(diskFull.get());
+        }
         if (!context.wasApplied() || context.sinceApplied().compareTo(FIRST_READ_AFTER) < 0) {
             return pending;
         }
@@ -55,6 +63,25 @@ public final class K3sStartupDiagnosis {
         return (exiting ? journal.findExitMessage() : journal.findRepeatingError())
                 .<ProbeResult>map(cause -> new ProbeResult.Stalled(pending.reason(), cause))
                 .orElse(pending);
+    }
+
+    /**
+     * Returns K3S_DISK_FULL if k3s has recently failed for lack of space and the disk is still full. Starting k3s again
+     * cannot help then, so the cause is reported before the first attempt, and also by a dry run.
+     */
+    private static Optional<Problem> findFullDisk(StepContext context, NodeSpec node, NodeClient shell)
+            throws ProblemException, InterruptedException {
+        boolean full = !context.wasApplied()
+                && context.find(OutputKeys.facts(node.name()))
+                        .flatMap(facts -> facts.raw().first("res.disk"))
+                        .filter(disk -> ALMOST_NO_SPACE.matcher(disk).lookingAt())
+                        .isPresent();
+        return full
+                ? shell.readJournal(NodeConfigs.unitName(node))
+                        .within(MAX_AGE)
+                        .findKnownError()
+                        .filter(problem -> problem.code() == ProblemCode.K3S_DISK_FULL)
+                : Optional.empty();
     }
 
     private static boolean hasEtcdData(StepContext context, NodeSpec node) {

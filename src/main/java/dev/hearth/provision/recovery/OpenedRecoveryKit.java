@@ -12,6 +12,7 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.SecretStore;
+import dev.hearth.provision.cluster.K3sTokens;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.sealing.SealingKey;
 import java.nio.file.Path;
@@ -112,7 +113,7 @@ public final class OpenedRecoveryKit {
     /** Returns whether the kit was written for the cluster with this server token. Only the CA hash is compared. */
     public boolean belongsTo(Secret token) {
         return Optional.ofNullable(files.get(TOKEN))
-                .filter(stored -> caHashPrefix(stored).equals(caHashPrefix(token)))
+                .filter(stored -> K3sTokens.caHashPrefix(stored).equals(K3sTokens.caHashPrefix(token)))
                 .isPresent();
     }
 
@@ -138,12 +139,5 @@ public final class OpenedRecoveryKit {
                     .withDetail(name)
                     .asException();
         }
-    }
-
-    /** Returns the first part of {@code K10<CA hash>::server:<password>} (docs/facts.md, k3s: joining). */
-    private static String caHashPrefix(Secret token) {
-        String text = token.revealText();
-        int end = text.indexOf("::");
-        return end < 0 ? text : text.substring(0, end);
     }
 }

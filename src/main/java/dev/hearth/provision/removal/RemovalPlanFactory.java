@@ -47,12 +47,14 @@ public final class RemovalPlanFactory {
         steps.add(new UninstallK3sStep(
                 remaining, departing, List.of(Edge.hard(RemovalStepIds.DELETE_NODE, "member")), ports));
         steps.add(new RemoveFirewallRulesStep(remaining, departing, ports));
-        steps.add(ControlPlaneSteps.verify(
-                remaining,
-                List.of(
-                        Edge.hard(RemovalStepIds.DELETE_NODE, "member"),
-                        Edge.ordering(RemovalStepIds.uninstall(departing), "cleaned")),
-                ports));
+        List<Edge> removed = new ArrayList<>(List.of(
+                Edge.hard(RemovalStepIds.DELETE_NODE, "member"),
+                Edge.ordering(RemovalStepIds.uninstall(departing), "cleaned")));
+        if (departing.role() == NodeRole.SERVER && !spec.isAdopted()) {
+            steps.add(new DeleteKubeVipDaemonSetStep(remaining, departing, ports));
+            removed.add(Edge.hard(RemovalStepIds.KUBE_VIP, "member"));
+        }
+        steps.add(ControlPlaneSteps.verify(remaining, removed, ports));
         steps.add(new UpdatePlanFileStep(departing, removal.inventory()));
         return Plan.of(steps, true);
     }

@@ -17,6 +17,7 @@ import dev.hearth.provision.cluster.AccessClusterStep;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.ControlPlaneSteps;
 import dev.hearth.provision.step.StepIds;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -83,11 +84,26 @@ public final class SnapshotPlanFactory {
      * @param name the prefix of the file name
      */
     public static Plan takePlan(ClusterSpec spec, String name, StepPorts ports) {
+        return Plan.of(takeSteps(spec, name, ports), true);
+    }
+
+    /**
+     * Returns a plan that takes a snapshot and downloads it.
+     *
+     * @param folder the local cluster folder
+     */
+    public static Plan downloadPlan(ClusterSpec spec, String name, SnapshotFile file, Path folder, StepPorts ports) {
+        List<Step> steps = takeSteps(spec, name, ports);
+        steps.add(new DownloadSnapshotStep(spec.name(), name, file, folder, ports));
+        return Plan.of(steps, true);
+    }
+
+    private static List<Step> takeSteps(ClusterSpec spec, String name, StepPorts ports) {
         List<Step> steps = new ArrayList<>();
         spec.servers().forEach(server -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, server, ports)));
         steps.add(new AccessClusterStep(spec, ports));
         steps.add(new TakeSnapshotStep(name, List.of(Edge.hard(StepIds.ACCESS, "api")), ports));
-        return Plan.of(steps, true);
+        return steps;
     }
 
     /**

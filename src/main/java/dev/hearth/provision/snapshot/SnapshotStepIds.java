@@ -2,6 +2,7 @@
 package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.node.RestoreMarker;
@@ -16,11 +17,17 @@ final class SnapshotStepIds {
     static final StepId RESTORED_VIP = StepId.of("cluster/restored-address");
     static final StepId DELETE_UNPLANNED = StepId.of("cluster/unplanned-servers");
     static final StepId REMOVE_MARKERS = StepId.of("cluster/forget-restore");
+    static final StepId DOWNLOAD = StepId.of("desktop/download-snapshot");
+    static final StepId UPLOAD = StepId.of("cluster/upload-snapshot");
+    static final StepId DELETE_OLD_NODES = StepId.of("cluster/delete-old-nodes");
     static final String COMPONENT = "snapshots";
     /** The server on which the cluster is restored. */
     static final OutputKey<NodeSpec> SOURCE = new OutputKey<>("cluster/source", NodeSpec.class);
     /** The marker of this restore, which distinguishes its marker files on the servers from those of other restores. */
     static final OutputKey<RestoreMarker> MARKER = new OutputKey<>("cluster/restore-mark", RestoreMarker.class);
+
+    /** The kubeconfig of a new server, once its API server serves the restored data. */
+    static final OutputKey<Secret> RESTORED_KUBECONFIG = new OutputKey<>("cluster/restored-kubeconfig", Secret.class);
 
     private SnapshotStepIds() {}
 

@@ -6,7 +6,6 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
@@ -19,6 +18,7 @@ import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.EtcdTiming;
 import dev.hearth.provision.kubevip.KubeVipSettingsReader;
+import dev.hearth.provision.kubevip.RunningKubeVip;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
@@ -105,15 +105,10 @@ final class UpdateRestoredVipStep implements Step {
 
     private List<KubernetesManifest> plannedManifests(LiveObject daemonSet, KubernetesApi api, StepContext context)
             throws ProblemException, InterruptedException {
-        LiveObject container =
-                daemonSet.items("spec", "template", "spec", "containers").getFirst();
-        Releases.KubeVip release = new Releases.KubeVip(
-                daemonSet.stringMap("metadata", "labels").getOrDefault("app.kubernetes.io/version", ""),
-                container.text("image").orElseThrow());
-        return KubeVipManifests.manifests(
+        return RunningKubeVip.manifests(
+                daemonSet,
                 spec.addresses().vip(),
                 KubeVipSettingsReader.interfacesOf(KubeVipSettingsReader.listDaemonSets(api)),
-                release,
                 EtcdTiming.of(spec, context).kubeVip());
     }
 

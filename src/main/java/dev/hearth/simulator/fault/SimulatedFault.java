@@ -79,7 +79,9 @@ public enum SimulatedFault {
      */
     SEALING_KEY_LOST,
     /** k3s has not been restarted for ten months, and its certificates expire soon. Requires an existing cluster. */
-    CERTIFICATES_OLD;
+    CERTIFICATES_OLD,
+    /** The disk of the running server node2 fills up, so its etcd exits and cannot start again. */
+    ETCD_DISK_FULL;
 
     /** Returns whether this fault may have caused a problem that occurred while it was active. */
     public boolean mayCause(Problem problem) {
@@ -96,6 +98,7 @@ public enum SimulatedFault {
             case UPLOAD_STALLS -> Set.of(ProblemCode.UPLOAD_STALLED);
             case NO_OVERLAYFS -> Set.of(ProblemCode.K3S_FILE_SYSTEM);
             case K3S_DISK_FULL -> Set.of(ProblemCode.K3S_DISK_FULL);
+            case ETCD_DISK_FULL -> Set.of(ProblemCode.K3S_DISK_FULL, ProblemCode.NODE_PRESSURE);
             case WRONG_CA_HASH -> Set.of(ProblemCode.K3S_TOKEN_OF_OTHER_CLUSTER);
             case NODE_PASSWORD_REJECTED -> Set.of(ProblemCode.K3S_NODE_PASSWORD_REJECTED);
             case UNKNOWN_K3S_ERROR -> Set.of(ProblemCode.K3S_REPEATING_ERROR);
@@ -134,6 +137,10 @@ public enum SimulatedFault {
 
     /** Returns whether this fault can be injected only into an existing cluster. */
     public boolean needsCluster() {
-        return this == SAN_MISSING || this == SERVICE_LB_ON || this == SEALING_KEY_LOST || this == CERTIFICATES_OLD;
+        return this == SAN_MISSING
+                || this == SERVICE_LB_ON
+                || this == SEALING_KEY_LOST
+                || this == CERTIFICATES_OLD
+                || this == ETCD_DISK_FULL;
     }
 }

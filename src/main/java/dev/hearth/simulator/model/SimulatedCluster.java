@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -55,6 +56,9 @@ public final class SimulatedCluster {
 
     private final SimulatedObjectStore objectStore = new SimulatedObjectStore();
     private final Set<String> certificateSans = new LinkedHashSet<>();
+    /** The state that each snapshot stands for, by the content of its file. A downloaded copy outlives the nodes. */
+    private final Map<String, EtcdState> snapshotStates = new HashMap<>();
+
     private String agentPassword = "";
     private boolean etcdFull;
 
@@ -173,6 +177,18 @@ public final class SimulatedCluster {
                 == null) {
             nodeObjects.register(node, now);
         }
+    }
+
+    /** Saves the current state and returns the content of a snapshot file that stands for it. */
+    String saveSnapshot() {
+        String content = "simulated etcd snapshot " + snapshotStates.size();
+        snapshotStates.put(content, captureState());
+        return content;
+    }
+
+    /** Returns the state in a snapshot file, or empty if the file is corrupt. */
+    Optional<EtcdState> readSnapshot(String content) {
+        return Optional.ofNullable(snapshotStates.get(content));
     }
 
     EtcdState captureState() {
@@ -388,6 +404,9 @@ public final class SimulatedCluster {
         String ready = lost ? "Unknown" : isUp(node, now) && !isReady(node, now) ? "False" : "True";
         Map<String, String> conditions =
                 new TreeMap<>(Map.of("Ready", ready, "MemoryPressure", "False", "DiskPressure", "False"));
+        if (!lost && SimulatedRemediation.hasFault(world, node, SimulatedFault.ETCD_DISK_FULL)) {
+            conditions.put("DiskPressure", "True");
+        }
         Map<String, String> labels = new TreeMap<>(Map.of("kubernetes.io/hostname", node.name()));
         if (member.isServer()) {
             conditions.put("EtcdIsVoter", absent.containsKey(node) || isVoter(node, now) ? "True" : "False");

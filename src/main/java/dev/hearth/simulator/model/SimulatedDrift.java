@@ -62,6 +62,8 @@ final class SimulatedDrift {
                     }
                     node.service().restart(now);
                 });
+            case ETCD_DISK_FULL ->
+                world.findNode(NODE).ifPresent(node -> node.service().restart(now));
             case SEALING_KEY_LOST -> {
                 if (on) {
                     world.cluster().objects().values().stream()

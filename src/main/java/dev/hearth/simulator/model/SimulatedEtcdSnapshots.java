@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates the etcd snapshots on one node's disk and restoring them there. */
@@ -21,8 +22,8 @@ public final class SimulatedEtcdSnapshots {
     private final Map<String, StoredSnapshot> files = new LinkedHashMap<>();
     private @Nullable Reset reset;
 
-    /** The state of the cluster when a snapshot was taken. */
-    private record StoredSnapshot(Instant createdAt, SimulatedCluster.EtcdState content) {}
+    /** A snapshot that k3s took on this node. */
+    private record StoredSnapshot(Instant createdAt, String content) {}
 
     /**
      * A k3s cluster reset that runs in its own systemd unit.
@@ -40,6 +41,7 @@ public final class SimulatedEtcdSnapshots {
         return switch (command) {
             case "list-snapshots" -> success(list(args.getFirst(), now));
             case "take-snapshot" -> take(args.getLast(), now);
+            case "create-snapshot-directory" -> success("");
             case "reset-cluster" -> resetResult(args.get(3));
             case "clear-etcd" -> clearEtcd(args.get(1));
             case "disable-unit" -> {
@@ -61,6 +63,11 @@ public final class SimulatedEtcdSnapshots {
             }
             default -> new CommandResult(127, "", command + ": not found\n");
         };
+    }
+
+    Optional<SimulatedNode.FileContent> findContent(String path) {
+        return Optional.ofNullable(files.get(path))
+                .map(snapshot -> new SimulatedNode.FileContent(Secret.of(snapshot.content()), "0600"));
     }
 
     private String list(String directory, Instant now) {
@@ -91,7 +98,7 @@ public final class SimulatedEtcdSnapshots {
                 .getOrDefault("etcd-snapshot-dir", List.of(K3sPaths.SNAPSHOTS))
                 .getLast();
         files.put(
-                directory + "/" + name, new StoredSnapshot(now, world.cluster().captureState()));
+                directory + "/" + name, new StoredSnapshot(now, world.cluster().saveSnapshot()));
         return success("level=info msg=\"Snapshot " + name + " saved.\"\n");
     }
 
@@ -137,13 +144,13 @@ public final class SimulatedEtcdSnapshots {
                 .flatMap(file -> K3sConfig.parse(file.text()))
                 .filter(config -> !config.values().containsKey("server"))
                 .isPresent();
-        StoredSnapshot snapshot =
-                path.isEmpty() ? new StoredSnapshot(now, world.cluster().captureState()) : files.get(path);
-        if (standalone
-                && snapshot != null
-                && node.file(path).isEmpty()
-                && !node.service().isRunning()) {
-            world.cluster().resetTo(node, snapshot.content(), now);
+        Optional<SimulatedCluster.EtcdState> state = path.isEmpty()
+                ? Optional.of(world.cluster().captureState())
+                : node.file(path)
+                        .or(() -> findContent(path))
+                        .flatMap(file -> world.cluster().readSnapshot(file.text()));
+        if (standalone && state.isPresent() && !node.service().isRunning()) {
+            world.cluster().resetTo(node, state.get(), now);
             node.setEtcdData(true);
             writeRestoreMarker(finished.args().get(3));
         } else if (finished.clean()) {

@@ -345,7 +345,7 @@ public final class SimulatedK3sService {
             return Optional.of(
                     "etcd: the member has been permanently removed from the cluster; data-dir used by this member must be removed");
         }
-        if (hasFault(SimulatedFault.K3S_DISK_FULL)) {
+        if (hasFault(SimulatedFault.K3S_DISK_FULL) || hasFault(SimulatedFault.ETCD_DISK_FULL)) {
             return Optional.of("write " + K3sPaths.DATA
                     + (isServer() ? "/server/db/etcd/member/wal/0.tmp" : "/agent/client-ca.crt")
                     + ": no space left on device");

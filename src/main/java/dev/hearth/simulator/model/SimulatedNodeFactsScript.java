@@ -64,11 +64,14 @@ final class SimulatedNodeFactsScript {
      * @param receivedAt when the command reached the node
      */
     static String render(SimulatedWorld world, SimulatedNode node, List<String> args, Instant receivedAt) {
+        String facts = SimulatedRemediation.hasFault(world, node, SimulatedFault.ETCD_DISK_FULL)
+                ? STATIC_FACTS.replace("res.disk=104857600", "res.disk=0")
+                : STATIC_FACTS;
         StringBuilder text = new StringBuilder("survey=1\nshell.tmp=yes\n")
                 .append(
                         SimulatedRemediation.hasFault(world, node, SimulatedFault.NO_MEMORY_CGROUP)
-                                ? STATIC_FACTS.replace(" memory", "")
-                                : STATIC_FACTS);
+                                ? facts.replace(" memory", "")
+                                : facts);
         Instant clock = SimulatedRemediation.hasFault(world, node, SimulatedFault.CLOCK_OFF)
                 ? receivedAt.minus(CLOCK_LAG)
                 : receivedAt;

@@ -119,7 +119,7 @@ public final class SimulatedShell {
     }
 
     private Optional<SimulatedNode.FileContent> file(String path) {
-        return node.file(path);
+        return node.file(path).or(() -> node.snapshots().findContent(path));
     }
 
     private CommandResult write(String path, SimulatedNode.FileContent content, Instant now) {

@@ -153,6 +153,8 @@ public final class ViewModelFactory {
                         useCases.testFailover(),
                         useCases.deployExampleApp(),
                         useCases.manageSnapshots(),
+                        useCases.downloadSnapshot(),
+                        useCases.restoreSnapshotFile(),
                         useCases.checkRecoveryKit()),
                 adapters.secrets());
     }

@@ -49,7 +49,9 @@ final class FaultInjectionMenu {
                             "acme-rate-limit",
                             "git-host-key-changed")),
             new Group("computer", List.of("kit-unwritable", "keychain-locked")),
-            new Group("cluster", List.of("san-missing", "service-lb-on", "sealing-key-lost", "certificates-old")));
+            new Group(
+                    "cluster",
+                    List.of("san-missing", "service-lb-on", "sealing-key-lost", "certificates-old", "etcd-disk-full")));
 
     private record Group(String id, List<String> faults) {}
 

@@ -4,14 +4,19 @@ package dev.hearth.adapter.ssh;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.TransferListener;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -67,6 +72,33 @@ class FileUploadIT extends AbstractSshTest {
         assertEquals(SIZE, progress.getLast());
         assertEquals(progress.stream().sorted().toList(), progress);
         assertOnlyTargetExists();
+    }
+
+    @Test
+    void uploadsStreamAndDownloadsItBeyondTheOutputLimit() throws Exception {
+        byte[] bytes = new byte[SshSettings.defaults().outputLimit() + 1];
+        new Random(2).nextBytes(bytes);
+        ByteArrayOutputStream downloaded = new ByteArrayOutputStream();
+
+        host.upload(
+                () -> new ByteArrayInputStream(bytes),
+                bytes.length,
+                target.toString(),
+                "0600",
+                Sha256.hexOf(bytes),
+                TransferListener.noOp());
+        host.download(target.toString(), downloaded);
+
+        assertArrayEquals(bytes, downloaded.toByteArray());
+    }
+
+    @Test
+    void downloadReportsMissingFileAndLocalWriteFailure() throws Exception {
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertProblem(ProblemCode.COMMAND_FAILED, () -> host.download(target.toString(), new ByteArrayOutputStream()));
+        assertThrows(IOException.class, () -> host.download(source.toString(), closed));
     }
 
     @Test

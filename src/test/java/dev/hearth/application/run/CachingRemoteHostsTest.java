@@ -15,9 +15,12 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
 import dev.hearth.simulator.fixture.ForwardingRemoteHosts;
 import dev.hearth.ui.testing.IdleHomelab;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,6 +60,19 @@ class CachingRemoteHostsTest {
                         .asException();
             }
             return new CommandResult(0, String.valueOf(executed.size()), "");
+        }
+
+        @Override
+        public void upload(
+                StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+                throws ProblemException, InterruptedException {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void download(String source, OutputStream target)
+                throws IOException, ProblemException, InterruptedException {
+            throw new UnsupportedOperationException();
         }
 
         @Override

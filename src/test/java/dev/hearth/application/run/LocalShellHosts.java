@@ -12,6 +12,7 @@ import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
+import dev.hearth.port.StreamSource;
 import dev.hearth.port.TransferListener;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -113,6 +114,19 @@ final class LocalShellHosts implements RemoteHosts {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        @Override
+        public void upload(
+                StreamSource source, long size, String target, String mode, String sha256, TransferListener transfer)
+                throws ProblemException, InterruptedException {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void download(String source, OutputStream target)
+                throws IOException, ProblemException, InterruptedException {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -29,6 +29,7 @@ import dev.hearth.port.Preflight;
 import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
+import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.workstation.SimulatedSshConfig;
 import java.time.InstantSource;
@@ -147,6 +148,11 @@ public final class FakeAdapters extends ForwardingAdapters {
     @Override
     public NetworkScanner networkScanner() {
         return (targets, nodes, progress) -> networkScanner.scan(targets, nodes, progress);
+    }
+
+    @Override
+    public SnapshotFileStore snapshotFiles() {
+        return homelab.snapshotFiles();
     }
 
     @Override

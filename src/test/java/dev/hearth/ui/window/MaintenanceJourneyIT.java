@@ -12,6 +12,7 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.SnapshotDownload;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.state.RunEvent;
@@ -27,6 +28,7 @@ import dev.hearth.ui.page.run.RunViewModel;
 import dev.hearth.ui.testing.FakeFxThread;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -163,6 +165,22 @@ class MaintenanceJourneyIT {
                         .filter(before::isBefore)
                         .isPresent());
         assertEquals(List.of(), fxThread.get(() -> cluster.problems().getValue()));
+    }
+
+    @Test
+    void downloadsSnapshotAndRefusesToRestoreItOntoRunningCluster() throws Exception {
+        awaitHealthCheck();
+        fxThread.run(() -> maintenance.openAndConfirm(OperationType.DOWNLOAD, "", "", false));
+        assertTrue(outcomes.take());
+        SnapshotDownload last = adapters.useCases()
+                .downloadSnapshot()
+                .findLast(draft.spec().orElseThrow())
+                .orElseThrow();
+        assertTrue(adapters.snapshotFiles().exists(Path.of(last.file())));
+
+        fxThread.run(() -> maintenance.openAndConfirm(
+                OperationType.RESTORE_FILE, "", draft.get().name(), false));
+        assertFalse(outcomes.take());
     }
 
     @Test

@@ -55,7 +55,8 @@ public final class K3sHealth {
         List<Problem> warnings = new ArrayList<>();
         for (KubernetesNode node : cluster.nodes()) {
             if (spec.nodes().stream().anyMatch(planned -> planned.name().equals(node.name()))) {
-                problems.addAll(findPressures(node, cluster.api()));
+                // A full disk stops etcd, so a pressure is listed before the outage that it may have caused.
+                problems.addAll(0, findPressures(node, cluster.api()));
             } else if (node.isEtcdMember()) {
                 warnings.add(Problem.warning(
                         ProblemCode.NODE_UNAVAILABLE, Map.of("node", node.name(), "code", "unplanned")));

@@ -50,8 +50,8 @@ import javafx.scene.layout.VBox;
  */
 final class MaintenanceDialog {
 
-    private static final Set<OperationType> DESTRUCTIVE =
-            EnumSet.of(OperationType.REMOVAL, OperationType.UNINSTALL, OperationType.RESTORE);
+    private static final Set<OperationType> DESTRUCTIVE = EnumSet.of(
+            OperationType.REMOVAL, OperationType.UNINSTALL, OperationType.RESTORE, OperationType.RESTORE_FILE);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -131,8 +131,8 @@ final class MaintenanceDialog {
             case REMOVAL -> Icon.REMOVE_NODE;
             case UNINSTALL -> Icon.REMOVE;
             case FAILOVER_TEST -> Icon.SYNC;
-            case RESTORE -> Icon.STALE;
-            case SNAPSHOT -> Icon.SNAPSHOT;
+            case RESTORE, RESTORE_FILE -> Icon.STALE;
+            case SNAPSHOT, DOWNLOAD -> Icon.SNAPSHOT;
             case KIT_CHECK -> Icon.RECOVERY_KIT;
             case SEALING_KEY -> Icon.KEY;
             case EXAMPLE_APP -> Icon.RUN;
@@ -190,7 +190,11 @@ final class MaintenanceDialog {
             case REPAIR -> List.of(new RepairPane(model.cluster()));
             case KIT_CHECK ->
                 List.of(
-                        recoveryKitField(),
+                        fileField(
+                                new TextField(),
+                                "maintenance-kit",
+                                "maintenance.kit-check.file",
+                                model.recoveryKitPathProperty()),
                         field(
                                 "maintenance-passphrase",
                                 new PasswordField(),
@@ -212,6 +216,20 @@ final class MaintenanceDialog {
                         confirmationField(new SimpleStringProperty(spec.name())));
             case SNAPSHOT -> List.of(new SnapshotsPane(model));
             case RESTORE -> List.of(confirmationField(new SimpleStringProperty(spec.name())));
+            case DOWNLOAD ->
+                List.of(
+                        snapshotFileField(),
+                        snapshotPassphraseField(),
+                        field(
+                                "maintenance-passphrase-again",
+                                withHelp(new PasswordField(), "help.maintenance-passphrase"),
+                                "maintenance.snapshot-file.passphrase-again",
+                                model.snapshotFile().repeatedPassphraseProperty()));
+            case RESTORE_FILE ->
+                List.of(
+                        snapshotFileField(),
+                        snapshotPassphraseField(),
+                        confirmationField(new SimpleStringProperty(spec.name())));
             case UPGRADE -> List.of(upgradeList());
             case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE -> List.of();
         };
@@ -251,15 +269,34 @@ final class MaintenanceDialog {
         return rows;
     }
 
-    private Node recoveryKitField() {
-        HBox row = field(
-                "maintenance-kit", new TextField(), "maintenance.kit-check.file", model.recoveryKitPathProperty());
+    private TextField withHelp(TextField input, String key) {
+        input.setAccessibleHelp(texts.get(key));
+        return input;
+    }
+
+    private Node snapshotFileField() {
+        return fileField(
+                withHelp(new TextField(), "help.maintenance-file"),
+                "maintenance-file",
+                "maintenance.snapshot-file",
+                model.snapshotFile().pathProperty());
+    }
+
+    private Node snapshotPassphraseField() {
+        return field(
+                "maintenance-passphrase",
+                withHelp(new PasswordField(), "help.maintenance-passphrase"),
+                "maintenance.snapshot-file.passphrase",
+                model.snapshotFile().passphraseProperty());
+    }
+
+    private Node fileField(TextField input, String id, String key, StringProperty file) {
+        HBox row = field(id, input, key, file);
         Button choose = Buttons.of(
-                "maintenance-kit-choose",
+                id + "-choose",
                 Icon.OPEN,
                 texts.get("input.choose"),
-                () -> desktop.chooseFile(texts.get("maintenance.kit-check.file"))
-                        .ifPresent(path -> model.recoveryKitPathProperty().set(path.toString())));
+                () -> desktop.chooseFile(texts.get(key)).ifPresent(path -> file.set(path.toString())));
         row.getChildren().add(choose);
         return row;
     }

@@ -4,9 +4,11 @@ package dev.hearth.ui.page.cluster;
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.DeployExampleApp;
+import dev.hearth.application.DownloadSnapshot;
 import dev.hearth.application.ManageSnapshots;
 import dev.hearth.application.RemoveNode;
 import dev.hearth.application.RepairCluster;
+import dev.hearth.application.RestoreSnapshotFile;
 import dev.hearth.application.RotateSealingKey;
 import dev.hearth.application.TestFailover;
 import dev.hearth.application.UninstallCluster;
@@ -23,4 +25,6 @@ public record MaintenanceUseCases(
         TestFailover testFailover,
         DeployExampleApp exampleApp,
         ManageSnapshots snapshots,
+        DownloadSnapshot downloadSnapshot,
+        RestoreSnapshotFile restoreSnapshotFile,
         CheckRecoveryKit checkRecoveryKit) {}

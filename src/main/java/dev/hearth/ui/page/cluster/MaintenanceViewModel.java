@@ -63,6 +63,7 @@ public final class MaintenanceViewModel {
     private final AsyncValue<EtcdSnapshotListing> snapshots;
     private final AsyncValue<List<LocalVolume>> volumes;
     private final AsyncValue<PreparedPlan> preparation;
+    private final SnapshotFileViewModel snapshotFile;
     private Runnable onClosed = () -> {};
     private Consumer<PreparedPlan> startHandler = prepared -> {};
 
@@ -80,6 +81,7 @@ public final class MaintenanceViewModel {
         this.cluster = cluster;
         this.snapshots = new AsyncValue<>(context.background(), context.ui());
         this.volumes = new AsyncValue<>(context.background(), context.ui());
+        this.snapshotFile = new SnapshotFileViewModel(context, useCases, secretStore, this::recompute);
         this.preparation = new AsyncValue<>(context.background(), context.ui());
         preparation
                 .stateProperty()
@@ -123,6 +125,7 @@ public final class MaintenanceViewModel {
         recoveryKitPath.set(spec().flatMap(spec -> Optional.ofNullable(spec.platform()))
                 .map(platform -> platform.recovery().file())
                 .orElse(""));
+        spec().ifPresent(spec -> snapshotFile.resetForm(operation, spec));
         recompute();
         if (operation == OperationType.SNAPSHOT && blockers.get().isEmpty()) {
             spec().ifPresent(spec -> snapshots.load(() -> useCases.snapshots().list(spec)));
@@ -135,6 +138,7 @@ public final class MaintenanceViewModel {
         snapshots.reset();
         volumes.reset();
         confirmation.set(Optional.empty());
+        snapshotFile.clearPassphrase();
         Runnable callback = onClosed;
         onClosed = () -> {};
         callback.run();
@@ -190,6 +194,7 @@ public final class MaintenanceViewModel {
             case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
             case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
             case RESTORE -> () -> useCases.snapshots().planRestore(spec, name);
+            case DOWNLOAD, RESTORE_FILE -> snapshotFile.planFactory(request.operation(), spec);
             case UPGRADE -> () -> useCases.upgrade().plan(spec);
             case BUILD, ADD_NODE -> () -> useCases.build().plan(spec);
         };
@@ -246,6 +251,7 @@ public final class MaintenanceViewModel {
      */
     public void onRunEnded() {
         cluster.invalidatePlan();
+        snapshotFile.loadLastDownload();
         context.background().execute(() -> {
             try {
                 var _ = context.draft().syncWithStore();
@@ -291,6 +297,8 @@ public final class MaintenanceViewModel {
                 useCases.exampleApp().findBlocker(spec).ifPresent(found::add);
             case UNINSTALL -> useCases.uninstall().findBlocker(spec).ifPresent(found::add);
             case RESTORE -> useCases.snapshots().findRestoreBlocker(spec).ifPresent(found::add);
+            case RESTORE_FILE ->
+                useCases.restoreSnapshotFile().findBlocker(spec).ifPresent(found::add);
             case UPGRADE -> useCases.upgrade().findBlocker(spec).ifPresent(found::add);
             case REMOVAL -> {
                 if (!selection.get().isEmpty()) {
@@ -323,6 +331,11 @@ public final class MaintenanceViewModel {
                         .isEmpty();
             case RESTORE ->
                 selectedSnapshot().isPresent()
+                        && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
+                                .isEmpty();
+            case DOWNLOAD -> snapshotFile.isComplete();
+            case RESTORE_FILE ->
+                snapshotFile.isComplete()
                         && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
                                 .isEmpty();
             case UPGRADE -> upgradeProperty().getValue().isPresent();
@@ -426,6 +439,10 @@ public final class MaintenanceViewModel {
 
     DeployExampleApp exampleApp() {
         return useCases.exampleApp();
+    }
+
+    SnapshotFileViewModel snapshotFile() {
+        return snapshotFile;
     }
 
     ClusterViewModel cluster() {

@@ -20,6 +20,8 @@ record RecordedRun(OperationType operation, List<JournalEntry> entries) {
     /** The journal does not name a run's operation, so it is recognized by a step. The first match applies. */
     private static final List<Map.Entry<String, OperationType>> IDENTIFYING_STEPS = List.of(
             Map.entry("find-snapshot", OperationType.RESTORE),
+            Map.entry("upload-snapshot", OperationType.RESTORE_FILE),
+            Map.entry("download-snapshot", OperationType.DOWNLOAD),
             Map.entry("failover", OperationType.FAILOVER_TEST),
             Map.entry("example-commit", OperationType.EXAMPLE_APP),
             Map.entry("example-delete", OperationType.EXAMPLE_APP_REMOVAL),
@@ -58,6 +60,7 @@ record RecordedRun(OperationType operation, List<JournalEntry> entries) {
             if (run.end().filter(end -> end.outcome() == RunEvent.Outcome.READY).isPresent()) {
                 builtNodes = switch (operation) {
                     case UNINSTALL -> 0;
+                    case RESTORE_FILE -> nodes;
                     case REMOVAL -> Math.max(1, builtNodes - 1);
                     default -> operation.appliesClusterPlan() ? nodes : builtNodes;
                 };

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.cluster;
 import atlantafx.base.theme.Styles;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.SnapshotDownload;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
@@ -16,17 +17,20 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.members.MembersCard;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -40,6 +44,7 @@ final class SectionCards {
     private final AccessViewModel access;
     private final AccessCards accessCards;
     private final MaintenanceControls controls;
+    private final SnapshotFileViewModel snapshotFile;
     private final PlanNavigation navigation;
     private final Texts texts;
 
@@ -48,6 +53,7 @@ final class SectionCards {
         this.access = models.access();
         this.accessCards = new AccessCards(access, desktop);
         this.controls = new MaintenanceControls(models.maintenance());
+        this.snapshotFile = models.maintenance().snapshotFile();
         this.navigation = navigation;
         this.texts = cluster.texts();
     }
@@ -108,8 +114,36 @@ final class SectionCards {
                 "dashboard.snapshots",
                 List.of(note(texts.get("dashboard.snapshots.text"))),
                 controls.button(OperationType.SNAPSHOT)));
+        cards.add(snapshotFile());
         Optional.ofNullable(spec.platform()).ifPresent(platform -> cards.add(recoveryKit(platform.recovery())));
         return cards;
+    }
+
+    private Node snapshotFile() {
+        Label age = Labels.wrapping("");
+        age.setId("dashboard-download-age");
+        snapshotFile.loadLastDownload();
+        age.textProperty()
+                .bind(snapshotFile
+                        .lastDownloadProperty()
+                        .map(state -> state.value().map(this::describeDownload).orElse("")));
+        return card(
+                Icon.FILE,
+                "dashboard.download",
+                List.of(note(texts.get("dashboard.download.text")), age),
+                controls.button(OperationType.DOWNLOAD),
+                controls.button(OperationType.RESTORE_FILE));
+    }
+
+    private String describeDownload(Optional<SnapshotDownload> last) {
+        return last.map(download -> texts.get(
+                        "dashboard.download.last",
+                        Map.of(
+                                "age",
+                                RelativeTime.format(download.downloadedAt(), cluster.now(), texts),
+                                "path",
+                                download.file())))
+                .orElseGet(() -> texts.get("dashboard.download.never"));
     }
 
     private Node recoveryKit(RecoveryKitSpec kit) {

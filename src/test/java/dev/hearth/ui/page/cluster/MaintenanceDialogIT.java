@@ -59,6 +59,17 @@ class MaintenanceDialogIT {
     }
 
     @Test
+    void snapshotFileDialogsSayThatVolumeDataIsNotIncluded() {
+        PageState download = takeScreenshot("cluster-download", OperationType.DOWNLOAD, scene -> {});
+        download.assertShows("maintenance-dialog", "Volume data is not included");
+        download.assertEnabled("maintenance-go");
+
+        PageState restore = takeScreenshot("cluster-restore-file", OperationType.RESTORE_FILE, scene -> {});
+        restore.assertShows("maintenance-dialog", "Volume data is not included");
+        restore.assertDisabled("maintenance-go");
+    }
+
+    @Test
     void restoreRequiresTypedConfirmation() {
         PageState state = takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
         state.assertShows("maintenance-dialog", "etcd-snapshot-node2-1795348800");

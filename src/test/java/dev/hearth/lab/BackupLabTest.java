@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.lab;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.sealing.SealingCertificate;
+import dev.hearth.sealing.SealingScope;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Downloads a snapshot, wipes all nodes and restores the cluster on a new workstation. To test a cluster that another
+ * suite has built instead of building one, pass its folder with {@code -Dhearth.home=FOLDER}.
+ */
+@Tag("lab")
+@ExtendWith(SaveNodeLogs.class)
+class BackupLabTest {
+    private static final String VALUE = "survives-the-cluster";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void restoresConfigMapAndSealedSecretOntoWipedNodes() throws IOException {
+        HearthCli original = existingOrNewCluster();
+        original.kubectl().run("create", "configmap", "canary", "--from-literal=value=" + VALUE);
+        createSealedSecret(original.kubectl());
+        Path file = directory.resolve("home-etcd-snapshot.age");
+        original.run("snapshot download", "--output", file.toString())
+                .assertSuccess()
+                .report("snapshot download");
+        String[] restore = {"--from", file.toString(), "--confirm", "home", "--accept-new-host-keys"};
+        CommandResult refused = original.run("snapshot restore", restore);
+        assertEquals(List.of("restore-machines-in-use"), refused.failureCodes(), refused.output());
+
+        Lab.resetNodes(3);
+        HearthCli hearth = HearthCli.in(Files.createDirectory(directory.resolve("new-workstation")));
+        hearth.addSecret("recovery/passphrase", FullPlatformFixture.PASSPHRASE);
+        hearth.run("snapshot restore", restore).assertSuccess().report("restore onto wiped nodes");
+
+        Kubectl kubectl = hearth.kubectl();
+        kubectl.awaitHealthyServers(3);
+        assertEquals(
+                VALUE,
+                kubectl.run("get", "configmap", "canary", "-o", "jsonpath={.data.value}")
+                        .strip());
+        assertEquals(VALUE, secretValue(kubectl));
+        kubectl.awaitPodsReady();
+        // Only a controller with the restored sealing key can recreate the Secret.
+        kubectl.run("delete", "secret", "canary");
+        awaitUnsealed(kubectl);
+        FullPlatformFixture.assertWorking(hearth);
+    }
+
+    private HearthCli existingOrNewCluster() throws IOException {
+        String existing = System.getProperty("hearth.home");
+        if (existing != null) {
+            return HearthCli.reopen(Path.of(existing));
+        }
+        HearthCli hearth = FullPlatformFixture.prepare(directory, 3);
+        hearth.run("apply").assertSuccess();
+        return hearth;
+    }
+
+    private void createSealedSecret(Kubectl kubectl) throws IOException {
+        String encoded = kubectl.run(
+                "get",
+                "secrets",
+                "-A",
+                "-l",
+                SealedSecretsManifests.KEY_SELECTOR,
+                "-o",
+                "jsonpath={.items[0].data.tls\\.crt}");
+        String sealed = SealingCertificate.parse(
+                        new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8))
+                .seal(Secret.of(VALUE), SealingScope.STRICT, "default", "canary");
+        Path manifest = Files.writeString(directory.resolve("sealed.yaml"), """
+                apiVersion: bitnami.com/v1alpha1
+                kind: SealedSecret
+                metadata: {name: canary, namespace: default}
+                spec:
+                  encryptedData: {value: "%s"}
+                """.formatted(sealed));
+        kubectl.run("apply", "-f", manifest.toString());
+        awaitUnsealed(kubectl);
+    }
+
+    private static void awaitUnsealed(Kubectl kubectl) {
+        Lab.await(
+                "the SealedSecret to be decrypted",
+                () -> kubectl.run("get", "secrets", "-o", "name").contains("secret/canary"));
+        assertEquals(VALUE, secretValue(kubectl));
+    }
+
+    private static String secretValue(Kubectl kubectl) {
+        return new String(kubectl.secretValue("default", "canary", "value"), StandardCharsets.UTF_8);
+    }
+}
