@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.hearth</groupId>
   <artifactId>hearth</artifactId>
-  <version>0.1.0</version>
+  <version>1.0.0</version>
   <name>Hearth</name>
   <description>A desktop wizard that turns a few Linux machines at home into a production-grade k3s HA cluster.</description>
   <licenses>
@@ -354,6 +354,11 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.8.1</version>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-install-plugin</artifactId>
         <version>3.1.4</version>
       </plugin>
@@ -440,7 +445,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Software bill of materials for the packages. Called by installers/build. -->
+      <!-- Software bill of materials for the packages. The packages profile runs it. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -448,6 +453,7 @@
         <configuration>
           <schemaVersion>1.6</schemaVersion>
           <outputFormat>json</outputFormat>
+          <outputDirectory>${project.build.directory}</outputDirectory>
           <outputName>hearth.cdx</outputName>
           <includeTestScope>false</includeTestScope>
           <includeBomSerialNumber>false</includeBomSerialNumber>
@@ -565,6 +571,55 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The packages for the current system, in target/packages: mvn package -Ppackages. See docs/packages.md. -->
+    <profile>
+      <id>packages</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <packages.scope>all</packages.scope>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>packages</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <commandlineArgs>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -classpath %classpath installers/BuildPackages.java ${packages.scope}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The tests of code that differs between operating systems. Unlike the rest, they also run on Windows and macOS:
+         mvn verify -Pplatform -->
+    <profile>
+      <id>platform</id>
+      <properties>
+        <test.groups>platform</test.groups>
+        <test.excluded.groups>none</test.excluded.groups>
+      </properties>
     </profile>
     <!-- End-to-end tests on the lab's nodes. See docs/testing.md. -->
     <profile>

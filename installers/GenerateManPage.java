@@ -12,15 +12,11 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Generates the man page and the Bash completion from the command definitions: {@code java -cp 'jars/*'
- * GenerateManPage.java FOLDER VERSION}.
- */
+/** Generates the man page and the Bash completion from the command definitions. */
 final class GenerateManPage {
     private GenerateManPage() {}
 
-    public static void main(String[] arguments) throws IOException {
-        Path folder = Path.of(arguments[0]);
+    static void write(Path folder, String version) throws IOException {
         CommandLine commands = new CommandLine(new HearthCommand(
                 () -> {
                     throw new IllegalStateException();
@@ -35,7 +31,7 @@ final class GenerateManPage {
                 folder.resolve("hearth.bash"),
                 AutoComplete.bash("hearth", commands).replaceFirst("^#!.*\n", ""));
         StringBuilder page = new StringBuilder(
-                ".TH HEARTH 1 \"\" \"Hearth " + arguments[1]
+                ".TH HEARTH 1 \"\" \"Hearth " + version
                         + "\" \"User Commands\"\n.SH NAME\nhearth \\- build a highly available k3s cluster on a few Linux machines\n.SH SYNOPSIS\n");
         page.append(".B hearth\n[\\fIFILE\\fR]\n.br\n.B hearth\n\\fICOMMAND\\fR ...\n.SH DESCRIPTION\n")
                 .append(text(commands.getCommandSpec().usageMessage().description()))

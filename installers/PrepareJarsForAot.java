@@ -13,7 +13,6 @@ import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.lang.constant.ClassDesc;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.jar.JarEntry;
@@ -22,27 +21,21 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Copies the jars of a directory in a form that the AOT cache accepts. The cache skips signed jars, so signature files
- * and manifest digests are removed. It also skips classes older than Java 6, which have no stack maps (JVMS 4.10), so
- * those classes are rewritten with stack maps.
+ * Copies jars in a form that the AOT cache accepts. The cache skips signed jars, so signature files and manifest
+ * digests are removed. It also skips classes older than Java 6, which have no stack maps (JVMS 4.10), so those classes
+ * are rewritten with stack maps.
  */
 final class PrepareJarsForAot {
     private static final int FIRST_WITH_MAPS = ClassFile.JAVA_6_VERSION;
 
     private PrepareJarsForAot() {}
 
-    public static void main(String[] arguments) throws IOException {
-        Path target = Path.of(arguments[1]);
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(arguments[0]), "*.jar")) {
-            for (Path path : jars) {
-                try (JarFile jar = new JarFile(path.toFile(), false)) {
-                    if (jar.stream().anyMatch(entry -> ofSignature(entry) || old(jar, entry))) {
-                        copy(jar, target.resolve(path.getFileName()));
-                        System.out.println("   " + path.getFileName());
-                    } else {
-                        Files.copy(path, target.resolve(path.getFileName()));
-                    }
-                }
+    static void prepare(Path source, Path target) throws IOException {
+        try (JarFile jar = new JarFile(source.toFile(), false)) {
+            if (jar.stream().anyMatch(entry -> ofSignature(entry) || old(jar, entry))) {
+                copy(jar, target);
+            } else {
+                Files.copy(source, target);
             }
         }
     }

@@ -1,4 +1,5 @@
-# Builds the packages for Linux, macOS and Windows. This workflow has not been run yet.
+# Tests, builds and self-checks the packages on Linux, macOS and Windows, and publishes them for a version tag.
+# The packages are signed if the secrets in docs/packages.md are set. This workflow has not been run yet.
 name: packages
 on:
   push:
@@ -6,16 +7,20 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+defaults:
+  run:
+    shell: bash
 jobs:
   build:
     strategy:
       fail-fast: false
       matrix:
-        system: [ubuntu-24.04, macos-14, windows-2022]
-    runs-on: ${{ matrix.system }}
-    defaults:
-      run:
-        shell: bash
+        runner: [ubuntu-24.04, macos-15, macos-15-intel, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    env:
+      SIGN_MAC: ${{ startsWith(matrix.runner, 'macos') && secrets.MAC_CERTIFICATE != '' }}
+      SIGN_WINDOWS: ${{ startsWith(matrix.runner, 'windows') && secrets.WINDOWS_CERTIFICATE != '' }}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -23,16 +28,107 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - name: Install the Linux packaging tools
+      - name: Check that the tag matches the version
+        if: github.ref_type == 'tag'
+        run: grep -qxF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
+
+      - name: Run all tests
         if: runner.os == 'Linux'
-        run: sudo apt-get -q update && sudo apt-get -qy install --no-install-recommends fakeroot rpm xvfb xauth libgtk-3-0t64 libxtst6 libxxf86vm1
-      - run: installers/build
+        run: |
+          sudo .ci/install-packages rpm xvfb xauth libgtk-3-0t64 libxtst6 libxxf86vm1 openssh-client
+          mvn -B -ntp verify
+      - name: Run the platform tests
+        if: runner.os != 'Linux'
+        run: mvn -B -ntp verify -Pplatform -Dexec.skip
+
+      - name: Import the macOS certificate
+        if: env.SIGN_MAC == 'true'
+        env:
+          CERTIFICATE: ${{ secrets.MAC_CERTIFICATE }}
+          PASSWORD: ${{ secrets.MAC_CERTIFICATE_PASSWORD }}
+          IDENTITY: ${{ secrets.MAC_SIGNING_IDENTITY }}
+        run: |
+          keychain=$RUNNER_TEMP/signing.keychain-db
+          keychain_password=$(uuidgen)
+          base64 --decode <<<"$CERTIFICATE" >"$RUNNER_TEMP/certificate.p12"
+          security create-keychain -p "$keychain_password" "$keychain"
+          security set-keychain-settings -t 7200 "$keychain"
+          security unlock-keychain -p "$keychain_password" "$keychain"
+          security import "$RUNNER_TEMP/certificate.p12" -k "$keychain" -P "$PASSWORD" -T /usr/bin/codesign
+          security set-key-partition-list -S apple-tool:,apple: -k "$keychain_password" "$keychain" >/dev/null
+          security list-keychains -d user -s "$keychain"
+          rm "$RUNNER_TEMP/certificate.p12"
+          echo "HEARTH_MAC_SIGNING_IDENTITY=$IDENTITY" >>"$GITHUB_ENV"
+      - name: Import the Windows certificate
+        if: env.SIGN_WINDOWS == 'true'
+        shell: pwsh
+        env:
+          CERTIFICATE: ${{ secrets.WINDOWS_CERTIFICATE }}
+          PASSWORD: ${{ secrets.WINDOWS_CERTIFICATE_PASSWORD }}
+        run: |
+          $file = Join-Path $env:RUNNER_TEMP certificate.pfx
+          [IO.File]::WriteAllBytes($file, [Convert]::FromBase64String($env:CERTIFICATE))
+          $password = ConvertTo-SecureString $env:PASSWORD -AsPlainText -Force
+          $certificate = Import-PfxCertificate $file Cert:\CurrentUser\My -Password $password | Where-Object HasPrivateKey
+          Remove-Item $file
+          "HEARTH_WINDOWS_CERTIFICATE_THUMBPRINT=$($certificate.Thumbprint)" >> $env:GITHUB_ENV
+          (Get-Item "${env:ProgramFiles(x86)}\Windows Kits\10\bin\*\x64\signtool.exe")[-1].DirectoryName >> $env:GITHUB_PATH
+
+      - name: Build the packages
+        run: mvn -B -ntp package -Ppackages
+      - name: Notarize the .dmg
+        if: env.SIGN_MAC == 'true'
+        env:
+          APPLE_ID: ${{ secrets.APPLE_ID }}
+          PASSWORD: ${{ secrets.APPLE_APP_PASSWORD }}
+          TEAM: ${{ secrets.APPLE_TEAM_ID }}
+        run: |
+          xcrun notarytool submit target/packages/*.dmg --apple-id "$APPLE_ID" --password "$PASSWORD" --team-id "$TEAM" --wait
+          xcrun stapler staple target/packages/*.dmg
+
+      - name: Install and self-check the .deb
+        if: runner.os == 'Linux'
+        run: |
+          sudo apt-get -qy install ./target/packages/*.deb
+          hearth --self-check
+      - name: Mount and self-check the .dmg
+        if: runner.os == 'macOS'
+        run: |
+          hdiutil attach target/packages/*.dmg -nobrowse -mountpoint "$RUNNER_TEMP/dmg"
+          plutil -extract NSLocalNetworkUsageDescription raw "$RUNNER_TEMP/dmg/Hearth.app/Contents/Info.plist"
+          "$RUNNER_TEMP/dmg/Hearth.app/Contents/MacOS/Hearth" --self-check
+      - name: Install and self-check the .msi
+        if: runner.os == 'Windows'
+        shell: pwsh
+        run: |
+          $msi = (Get-Item target\packages\*.msi).FullName
+          $installer = Start-Process msiexec -ArgumentList "/i `"$msi`" /qn" -Wait -PassThru
+          if ($installer.ExitCode -ne 0) { throw "msiexec exited with code $($installer.ExitCode)" }
+          Get-Item "$env:ProgramData\Microsoft\Windows\Start Menu\Programs\Hearth\Hearth.lnk"
+          $env:PATH = [Environment]::GetEnvironmentVariable('PATH', 'Machine')
+          hearth --self-check
+
       - uses: actions/upload-artifact@v4
         with:
-          name: packages-${{ runner.os }}
-          path: |
-            target/packages/*.deb
-            target/packages/*.rpm
-            target/packages/*.tar.gz
-            target/packages/*.dmg
-            target/packages/*.msi
+          name: packages-${{ matrix.runner }}
+          path: target/packages/hearth[-_]*
+          if-no-files-found: error
+
+  publish:
+    if: github.ref_type == 'tag'
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: packages-*
+          merge-multiple: true
+      - name: Publish the packages with their checksums
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          sha256sum hearth* >SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes hearth* SHA256SUMS

@@ -27,3 +27,20 @@ jobs:
         with:
           name: test-reports
           path: target/*-reports/
+  platform:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, windows-2025]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # The format check is skipped, because the Linux job runs it.
+      - run: mvn -B -ntp verify -Pplatform -Dexec.skip
+        shell: bash

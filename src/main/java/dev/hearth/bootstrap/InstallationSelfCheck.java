@@ -27,7 +27,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -110,10 +109,6 @@ final class InstallationSelfCheck {
 
     private void checkCommands() {
         runCheck("commands", new CliSelfCheck(new SimulatedAdaptersFactory()::practice)::check);
-        String classList = System.getProperty("hearth.classes");
-        if (classList != null) {
-            runCheck("classes", () -> loadClasses(Path.of(classList)));
-        }
         runCheck("memory", InstallationSelfCheck::describeMemory);
     }
 
@@ -142,28 +137,6 @@ final class InstallationSelfCheck {
         String renderTimes = describePages(inspection.renderAllPages());
         System.gc();
         return finalState.plan().size() + " steps, " + renderTimes;
-    }
-
-    /**
-     * Loads the classes that only real nodes need, so that the JVM's ahead-of-time (AOT) cache includes them
-     * (installers/build). Querying the methods of a class links it.
-     */
-    private static String loadClasses(Path names) throws IOException {
-        List<String> missing = new ArrayList<>();
-        int methods = 0;
-        for (String name : Files.readAllLines(names)) {
-            try {
-                methods += Class.forName(name, false, InstallationSelfCheck.class.getClassLoader())
-                        .getDeclaredMethods()
-                        .length;
-            } catch (ClassNotFoundException e) {
-                missing.add(name);
-            } catch (NoClassDefFoundError e) {
-                // A method signature refers to library classes that Hearth does not ship. The class is already linked
-                // at this point.
-            }
-        }
-        return missing.isEmpty() ? methods + " methods" : "missing: " + missing;
     }
 
     /** Returns the resident memory of the process, if the system reports it (proc(5), VmRSS). */

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearth.node.NodeScripts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class InstallationSelfCheckTest {
     @Test
     void rejectsScriptWithCrlfLineEndings() {

@@ -42,9 +42,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the code that calls Windows itself. The {@code windows} Maven profile and {@code installers/wine} run it. */
+/** Tests the code that calls Windows itself. The {@code platform} Maven profile and {@code installers/wine} run it. */
 @Tag("windows")
 @EnabledOnOs(OS.WINDOWS)
+@Tag("platform")
 class WindowsIT {
     private static final byte[] SECRETS = "sudo-password: canary\n".getBytes(StandardCharsets.UTF_8);
 

@@ -11,8 +11,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class FileMoverTest {
     private final Queue<IOException> failures = new ArrayDeque<>();
 

@@ -8,8 +8,10 @@ import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class WindowsAclTest {
     @Test
     void reportsOnlyUntrustedAccountsThatCanAccessContent() {

@@ -10,8 +10,10 @@ import dev.hearth.domain.problem.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class SplittingKeychainBackendTest {
     private static final int LIMIT = 20;
     private static final String LONG = "x".repeat(LIMIT - 1) + "🔑".repeat(LIMIT);

@@ -20,10 +20,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the contract against a fake backend. The real keychain is tested in the {@code desk} Maven profile. */
+@Tag("platform")
 class SystemKeychainContractIT extends KeychainContract {
     private static final Map<SecretRef, Secret> PASSWORDS = Map.of(new SecretRef("sudo-password"), Secret.of("canary"));
 

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.port.LocalNetwork.Neighbor;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class ArpTableParserIT {
     private static final List<Neighbor> EXPECTED = List.of(
             new Neighbor(Ipv4.of("192.168.1.1"), "3c:a6:2f:01:02:03"),

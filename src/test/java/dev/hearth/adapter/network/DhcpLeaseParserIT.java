@@ -7,8 +7,10 @@ import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.Ipv4;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class DhcpLeaseParserIT {
     private static final List<DhcpLease> SINGLE_LEASE = List.of(lease("192.168.1.50", "192.168.1.1"));
 

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.adapter.network.RouteTableParser.Route;
 import dev.hearth.domain.network.Ipv4;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("platform")
 class RouteTableParserIT {
     @Test
     void sortsLinuxDefaultRoutesByMetric() {

@@ -23,11 +23,15 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("platform")
 class FolderClusterStoreIT {
     private static final Instant NOW = Instant.parse("2026-11-22T12:00:00.123Z");
 
@@ -108,6 +112,7 @@ class FolderClusterStoreIT {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Checks POSIX permissions")
     void createsOwnerOnlyFiles() throws Exception {
         store.save(draftNamed("home"));
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve("share"))));
