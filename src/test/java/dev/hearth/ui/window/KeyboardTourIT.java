@@ -566,7 +566,13 @@ class KeyboardTourIT {
         openSection("network", "open-page-network");
         openSection("access", "done-link-argo-cd-open", "done-ca-save", "done-server-copy");
         openSection("apps", "seal-input", "seal-scope", "seal-go", "seal-file");
-        openSection("backups", "cluster-snapshot", "cluster-kit-check", "cluster-sealing-key");
+        openSection(
+                "backups",
+                "cluster-snapshot",
+                "cluster-download",
+                "cluster-restore-file",
+                "cluster-kit-check",
+                "cluster-sealing-key");
         openSection("history", "history-runs", "history-log", "history-log-copy");
         Fx.await(
                 "the failed and the resumed build are listed",
