@@ -32,7 +32,7 @@ record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
             }
             if (access.dashboardPassword(name).isPresent()) {
                 terminal.printMessage(
-                        "cli.reach.traefik",
+                        "cli.access.traefik",
                         Map.of(
                                 "url",
                                 access.traefikDashboardUrl(platform),
