@@ -239,6 +239,7 @@ public enum MessageKey {
     NODES_AVAILABLE("available", "total"),
     SERVERS_REACHABLE("reachable", "total"),
     COMPONENT_PODS_READY("ready", "desired"),
+    WORKLOAD_WITHOUT_PODS("name"),
     SEALED_SECRETS_SYNCED("synced", "total"),
     POOL_SIZE("count"),
     APPLICATIONS_IN_SYNC("synced", "total"),

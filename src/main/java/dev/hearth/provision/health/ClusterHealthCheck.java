@@ -94,11 +94,7 @@ public final class ClusterHealthCheck {
      */
     public ClusterHealth check() throws ProblemException, InterruptedException {
         try {
-            Optional<ClusterHealth> found =
-                    checkAtVip().filter(health -> health.level(true) != ClusterHealth.Level.BROKEN);
-            if (found.isEmpty()) {
-                found = checkAtVip();
-            }
+            Optional<ClusterHealth> found = new VipWatchdog(PING_TIMEOUT, this::pingVip).run(this::checkAtVipWithRetry);
             if (found.isPresent()) {
                 return found.get();
             }
@@ -117,6 +113,11 @@ public final class ClusterHealthCheck {
     List<ComponentHealth> checkComponents(Secret kubeconfig) throws ProblemException, InterruptedException {
         return healthFromApi(spec.addresses().vip(), kubeconfig, ServerPorts.probe(spec, ports.network()))
                 .components();
+    }
+
+    private Optional<ClusterHealth> checkAtVipWithRetry() throws ProblemException, InterruptedException {
+        Optional<ClusterHealth> found = checkAtVip().filter(health -> health.level(true) != ClusterHealth.Level.BROKEN);
+        return found.isPresent() ? found : checkAtVip();
     }
 
     /** Returns the health as read through the VIP, or empty if the VIP is unreachable. */

@@ -110,6 +110,12 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
     public LocalizableMessage readyPods() {
         List<RolloutStatus> rollouts =
                 workloads.stream().map(LiveObject::rollout).toList();
+        // The sums would hide a workload without pods, as in "3/3 pods ready".
+        for (LiveObject workload : workloads) {
+            if (workload.rollout().desired() == 0) {
+                return MessageKey.WORKLOAD_WITHOUT_PODS.of(workload.ref().name());
+            }
+        }
         return MessageKey.COMPONENT_PODS_READY.of(
                 rollouts.stream().mapToInt(RolloutStatus::ready).sum(),
                 rollouts.stream().mapToInt(RolloutStatus::desired).sum());
