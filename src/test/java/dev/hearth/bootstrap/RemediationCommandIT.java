@@ -54,7 +54,7 @@ class RemediationCommandIT extends AbstractCommandTest {
                 run(Stream.concat(Stream.of(addNodeArgs), Stream.of("--accept-firewall-rules"))
                         .toArray(String[]::new)),
                 this::output);
-        assertTrue(out.toString().contains("1 firewall rule in total will be added on node2."), this::output);
+        assertTrue(out.toString().contains("Hearth will add a total of 1 firewall rule on node2."), this::output);
         assertEquals(ExitCodes.OK, run("plan", plan), this::output);
 
         assertEquals(ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4"), this::output);
