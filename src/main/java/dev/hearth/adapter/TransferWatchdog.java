@@ -19,6 +19,9 @@ public final class TransferWatchdog implements TransferListener, AutoCloseable {
     private final TransferListener listener;
     private final Problem idleCause;
     private final Thread thread;
+    /** Guards {@code closed} alone, so that cancelling a transfer does not wait for a progress listener. */
+    private final Object closeLock = new Object();
+
     private Problem cause;
     private long lastBytes = -1;
     private int idleChecks;
@@ -58,8 +61,10 @@ public final class TransferWatchdog implements TransferListener, AutoCloseable {
 
     /** A complete transfer is not stalled, although syncing and verifying the file can take long. */
     private synchronized void check() {
-        if (!closed && !complete && ++idleChecks > CHECKS_PER_PERIOD) {
-            listener.onStall(cause);
+        synchronized (closeLock) {
+            if (!closed && !complete && ++idleChecks > CHECKS_PER_PERIOD) {
+                listener.onStall(cause);
+            }
         }
     }
 
@@ -81,8 +86,10 @@ public final class TransferWatchdog implements TransferListener, AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
+    public void close() {
+        synchronized (closeLock) {
+            closed = true;
+        }
         thread.interrupt();
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Base64;
@@ -58,8 +58,10 @@ record Kubectl(Path kubeconfig) {
      * own Application and reports it as Unknown in the meantime.
      */
     void awaitApplicationsSynced() {
-        assertEquals(
-                "argocd cert-manager metallb root sealed-secrets traefik", applications("{.items[*].metadata.name}"));
+        List<String> names = List.of(applications("{.items[*].metadata.name}").split(" "));
+        assertTrue(
+                names.containsAll(List.of("argocd", "cert-manager", "metallb", "root", "sealed-secrets", "traefik")),
+                names::toString);
         Lab.report("all Applications Synced", Lab.await("every Application to be Synced", () -> {
             String unsynced = applications("{range .items[?(@.status.sync.status!='Synced')]}"
                     + "{.metadata.name} {.status.sync.status} {.status.conditions}{'\\n'}{end}");

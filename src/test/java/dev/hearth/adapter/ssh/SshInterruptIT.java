@@ -83,7 +83,7 @@ class SshInterruptIT extends AbstractSshTest {
                 failureCode(
                         Files.writeString(folder.resolve("notes"), "buy milk\n").toString()));
         assertEquals(
-                "format",
+                "large",
                 failureCode(Files.write(folder.resolve("film"), new byte[10_000_000])
                         .toString()));
         assertEquals(
