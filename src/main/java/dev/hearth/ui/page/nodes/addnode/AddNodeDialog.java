@@ -4,6 +4,7 @@ package dev.hearth.ui.page.nodes.addnode;
 import atlantafx.base.theme.Styles;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.QuorumText;
@@ -27,7 +28,6 @@ import dev.hearth.ui.page.nodes.editor.PreflightCard;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -130,7 +130,7 @@ public final class AddNodeDialog {
                             case CHECKS -> checks;
                             case REVIEW -> reviewStep();
                         });
-        stepLabel.setText(texts.get("add-node.step." + step.name().toLowerCase(Locale.ROOT)));
+        stepLabel.setText(texts.get("add-node.step." + EnumIds.of(step)));
         back.setVisible(step != Step.CONNECTION);
         back.setManaged(back.isVisible());
         updateSecretsVisibility();
@@ -197,8 +197,8 @@ public final class AddNodeDialog {
         Label reachability = Labels.wrapping("", "h-small");
         reachability.setId("add-node-probe");
         model.sshReachabilityProperty()
-                .subscribe(value -> reachability.setText(texts.get(
-                        value.map(state -> "add-node.probe." + state.name().toLowerCase(Locale.ROOT))
+                .subscribe(value ->
+                        reachability.setText(texts.get(value.map(state -> "add-node.probe." + EnumIds.of(state))
                                 .orElse("add-node.probe.unknown"))));
         Label quorum = Labels.wrapping("", "h-small");
         quorum.setId("add-node-quorum");
