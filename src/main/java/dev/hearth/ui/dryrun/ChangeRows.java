@@ -76,8 +76,11 @@ public final class ChangeRows {
 
     /** Returns the icon and name of a target. */
     public HBox header(String target) {
-        Icon icon =
-                target.equals("desktop") ? Icon.COMPUTER : labels.isNonNodeTarget(target) ? Icon.CLUSTER : Icon.NODE;
+        Icon icon = switch (target) {
+            case "desktop" -> Icon.COMPUTER;
+            case "repository" -> Icon.GIT;
+            default -> labels.isNonNodeTarget(target) ? Icon.CLUSTER : Icon.NODE;
+        };
         HBox header = new HBox(8, icon.create("h-accent"), Labels.singleLine(labels.target(target), "h-strong"));
         header.setAlignment(Pos.CENTER_LEFT);
         return header;

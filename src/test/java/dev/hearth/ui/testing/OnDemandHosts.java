@@ -9,7 +9,6 @@ import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
 import dev.hearth.simulator.SimulatedHomelab;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,8 +32,6 @@ public final class OnDemandHosts implements RemoteHosts {
 
     /** Runs on each connection attempt, for example to delay it. */
     public ConnectHook onConnect = () -> null;
-    /** The arguments of {@link #setInteractive}, in order. */
-    public final List<Boolean> attendedCalls = new ArrayList<>();
     /** The paths of the key files that have a passphrase. */
     public final Set<String> encryptedKeys = new HashSet<>();
     /** Problems to throw, by host or by key path. */
@@ -100,11 +97,6 @@ public final class OnDemandHosts implements RemoteHosts {
     @Override
     public void pin(SshAccess access, SshHostKey key) {
         pinKey(access.host(), key);
-    }
-
-    @Override
-    public void setInteractive(boolean interactive) {
-        attendedCalls.add(interactive);
     }
 
     @Override

@@ -18,17 +18,27 @@ import dev.hearth.ui.draft.DraftModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A control plane on the simulator, built by the real use cases, for tests of the pages that show a cluster. */
 public final class SimulatedCluster implements AutoCloseable {
     public final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     public final DraftModel draft;
 
-    /** Plans a cluster of up to three servers, and pins their host keys. */
+    /** Plans a control plane of up to four servers, and pins their host keys. */
     public SimulatedCluster(int servers) throws ProblemException, InterruptedException {
-        ClusterDraft full = adapters.initialDraft();
-        ClusterDraft plan = full.withNodes(full.nodes().subList(0, servers))
-                .withPlatform(full.platform().withScope("control-plane"));
+        this(servers, plan -> plan.withPlatform(plan.platform().withScope("control-plane")));
+    }
+
+    /** Plans a cluster from an edited copy of Practice mode's plan, which includes the platform components. */
+    public SimulatedCluster(int servers, UnaryOperator<ClusterDraft> edit)
+            throws ProblemException, InterruptedException {
+        ClusterDraft plan = edit.apply(adapters.initialDraft()
+                .withNodes(IntStream.rangeClosed(1, servers)
+                        .mapToObj(i -> new ClusterDraft.Node(
+                                "node" + i, "192.168.5.1" + i, "", i > 3 ? "server" : "", "", ClusterDraft.Ssh.empty()))
+                        .toList()));
         adapters.clusters().save(plan);
         draft = new DraftModel(ClusterDraftValidator::validate, plan);
         for (NodeSpec node : spec().nodes()) {

@@ -59,7 +59,10 @@ final class HistorySection extends VBox {
                 .orElse("")
                 .subscribe(text -> log.setContent(text, 3));
         model.runsProperty().subscribe(state -> {
-            placeholder.setText(state.value().isPresent() ? texts.get("dashboard.history.none") : "");
+            placeholder.setText(
+                    state.loading()
+                            ? texts.get("dashboard.history.loading")
+                            : state.value().isPresent() ? texts.get("dashboard.history.none") : "");
             errors.getChildren()
                     .setAll(state.problem().stream()
                             .map(problem -> new ProblemRow(problem, texts))

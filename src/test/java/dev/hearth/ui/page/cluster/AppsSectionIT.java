@@ -4,22 +4,20 @@ package dev.hearth.ui.page.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.application.SealSecret;
-import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
-import dev.hearth.ui.testing.IdleHomelab;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
-import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -34,16 +32,12 @@ class AppsSectionIT {
     private static final String SECRET =
             "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: example}\n";
     private static final String SEALED = "apiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\n";
-    private static final PlatformSpec WITH_GIT =
-            Objects.requireNonNull(ClusterDraftValidator.validate(IdleHomelab.ADAPTERS.wizardDraft())
-                    .spec()
-                    .platform());
 
     private final List<String> requests = new ArrayList<>();
 
     @Test
     void sealsPastedSecretWithSelectedScope() {
-        PageState state = show("cluster-apps", WITH_GIT, scene -> {
+        PageState state = show("cluster-apps", FaultScenarios::withDnsAndGit, scene -> {
             ((ComboBox<?>) scene.lookup("#seal-scope")).getSelectionModel().select(2);
             seal(scene);
             assertEquals(SEALED, ((TextArea) scene.lookup("#seal-output")).getText());
@@ -56,7 +50,7 @@ class AppsSectionIT {
 
     @Test
     void discardsResultWhenInputChangesAndExplainsMissingRepository() {
-        PageState state = show("cluster-apps-no-git", FakeMonitoredCluster.PLATFORM, scene -> {
+        PageState state = show("cluster-apps-no-git", plan -> plan, scene -> {
             seal(scene);
             ((TextArea) scene.lookup("#seal-input")).appendText("# edited");
         });
@@ -71,14 +65,14 @@ class AppsSectionIT {
         ((Button) scene.lookup("#seal-go")).fire();
     }
 
-    private PageState show(String name, PlatformSpec platform, Consumer<Scene> action) {
+    private PageState show(String name, UnaryOperator<ClusterDraft> edit, Consumer<Scene> action) {
+        DashboardFixture fixture = DashboardFixture.planned(3, edit);
         return Screenshots.take(
                 name,
                 () -> {
-                    FakeMonitoredCluster fake = new FakeMonitoredCluster(3, platform);
-                    ClusterViewModel cluster = fake.createViewModel(0.5);
+                    ClusterViewModel cluster = fixture.createViewModel();
                     cluster.onEnter();
-                    SealSecretViewModel sealing = new SealSecretViewModel(fake.context(), new SealSecret(null) {
+                    SealSecretViewModel sealing = new SealSecretViewModel(fixture.context(), new SealSecret(null) {
                         @Override
                         public String seal(
                                 ClusterSpec spec,
@@ -90,11 +84,12 @@ class AppsSectionIT {
                         }
                     });
                     AppsSection section = new AppsSection(
-                            new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster),
+                            fixture.viewModels().maintenance(fixture.context(), cluster),
                             sealing,
                             new FakeDesktopIntegration());
                     VBox page = new VBox(
-                            12, section.cards(fake.draft.spec().orElseThrow()).toArray(Node[]::new));
+                            12,
+                            section.cards(fixture.draft.spec().orElseThrow()).toArray(Node[]::new));
                     page.getStyleClass().add("h-page");
                     return page;
                 },

@@ -4,10 +4,15 @@ package dev.hearth.ui.page.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.Adapters;
+import dev.hearth.application.ManageSnapshots;
+import dev.hearth.application.RemoveNode;
 import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -19,7 +24,6 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
-import dev.hearth.ui.window.ViewModelFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +86,7 @@ class MaintenanceDialogIT {
         takeScreenshot(
                 "cluster-restore-now",
                 OperationType.RESTORE,
-                "Unknown",
+                withThirdNodeOffline(),
                 List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
                 scene -> assertEquals(
                         "_Reset etcd",
@@ -92,14 +96,22 @@ class MaintenanceDialogIT {
 
     @Test
     void upgradeListsVersionOfEachNode() {
-        PageState state = takeScreenshot("cluster-upgrade", OperationType.UPGRADE, scene -> {});
-        state.assertShows("maintenance-versions", "node1", "node2", "node3", "v1.36.1+k3s1", "kube-vip v1.2.4");
+        DashboardFixture outdated = DashboardFixture.built(3);
+        outdated.pinK3sRelease();
+        outdated.installK3s("v1.36.1+k3s1");
+        outdated.bundleKubeVip("v99.0.0");
+        PageState state = takeScreenshot("cluster-upgrade", OperationType.UPGRADE, outdated, scene -> {});
+        state.assertShows("maintenance-versions", "node1", "node2", "node3", "v1.36.1+k3s1", "kube-vip v99.0.0");
         state.assertEnabled("maintenance-go");
     }
 
     @Test
     void sealingKeyRotationNeedsNoTypedConfirmation() {
-        PageState state = takeScreenshot("cluster-sealing-key", OperationType.SEALING_KEY, scene -> {});
+        PageState state = takeScreenshot(
+                "cluster-sealing-key",
+                OperationType.SEALING_KEY,
+                DashboardFixture.planned(3, plan -> plan),
+                scene -> {});
         state.assertHidden("maintenance-typed");
         state.assertEnabled("maintenance-go");
     }
@@ -115,7 +127,7 @@ class MaintenanceDialogIT {
 
     @Test
     void removalCountsOfflineNodeAsFailed() {
-        takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, "Unknown", scene -> {
+        takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, withThirdNodeOffline(), scene -> {
             selectThirdNode(scene);
             assertTrue(
                     ((Labeled) scene.lookup("#maintenance-quorum"))
@@ -125,6 +137,56 @@ class MaintenanceDialogIT {
         });
     }
 
+    private static DashboardFixture withThirdNodeOffline() {
+        DashboardFixture fixture = DashboardFixture.built(3);
+        fixture.setPower(false, "node3");
+        return fixture;
+    }
+
+    /** Stubs the two queries for data that the simulator does not have: scheduled snapshots and local volumes. */
+    private static DashboardFixture.HeldUseCases withSampleData(
+            DashboardFixture fixture, Adapters adapters, List<EtcdSnapshot> snapshots) {
+        return fixture.new HeldUseCases(adapters) {
+            @Override
+            public ManageSnapshots manageSnapshots() {
+                return new ManageSnapshots(ports) {
+                    @Override
+                    public EtcdSnapshotListing list(ClusterSpec spec) {
+                        return new EtcdSnapshotListing(
+                                snapshots,
+                                Map.of(
+                                        "node3",
+                                        Problem.blocking(
+                                                ProblemCode.SSH_UNREACHABLE,
+                                                Map.of("host", "192.168.5.13", "port", "22"))));
+                    }
+                };
+            }
+
+            @Override
+            public RemoveNode removeNode() {
+                return new RemoveNode(ports, adapters.planFiles(), adapters.clusters()) {
+                    @Override
+                    public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node) {
+                        return List.of(
+                                new LocalVolume(
+                                        "pvc-1",
+                                        "apps/photos",
+                                        "200Gi",
+                                        "/var/lib/rancher/k3s/storage/pvc-1",
+                                        List.of("apps/photos-0")),
+                                new LocalVolume(
+                                        "pvc-2",
+                                        "apps/old-wiki",
+                                        "5Gi",
+                                        "/var/lib/rancher/k3s/storage/pvc-2",
+                                        List.of()));
+                    }
+                };
+            }
+        };
+    }
+
     private static void selectThirdNode(Scene scene) {
         @SuppressWarnings("unchecked")
         ComboBox<String> node = (ComboBox<String>) scene.lookup("#maintenance-node");
@@ -132,51 +194,37 @@ class MaintenanceDialogIT {
     }
 
     private static PageState takeScreenshot(String name, OperationType operation, Consumer<Scene> prepare) {
-        return takeScreenshot(name, operation, "True", prepare);
+        return takeScreenshot(name, operation, DashboardFixture.shared(3), prepare);
     }
 
     private static PageState takeScreenshot(
-            String name, OperationType operation, String ready, Consumer<Scene> prepare) {
-        return takeScreenshot(name, operation, ready, SNAPSHOTS, prepare);
+            String name, OperationType operation, DashboardFixture fixture, Consumer<Scene> prepare) {
+        return takeScreenshot(name, operation, fixture, SNAPSHOTS, prepare);
     }
 
     /**
      * Takes a screenshot of the dialog.
      *
-     * @param ready the Ready condition of the third node
      * @param snapshots the available snapshots; the second one, or the only one, is selected
      */
     private static PageState takeScreenshot(
-            String name, OperationType operation, String ready, List<EtcdSnapshot> snapshots, Consumer<Scene> prepare) {
+            String name,
+            OperationType operation,
+            DashboardFixture fixture,
+            List<EtcdSnapshot> snapshots,
+            Consumer<Scene> prepare) {
         return Screenshots.take(
                 name,
                 () -> {
-                    FakeMonitoredCluster fake = new FakeMonitoredCluster(3, FakeMonitoredCluster.PLATFORM);
-                    fake.version = "v1.36.1+k3s1";
-                    fake.setNewestKubeVip("v1.2.4");
-                    fake.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
-                    fake.snapshots = new EtcdSnapshotListing(
-                            snapshots,
-                            Map.of(
-                                    "node3",
-                                    Problem.blocking(
-                                            ProblemCode.SSH_UNREACHABLE,
-                                            Map.of("host", "192.168.5.13", "port", "22"))));
-                    fake.volumes = List.of(
-                            new LocalVolume(
-                                    "pvc-1",
-                                    "apps/photos",
-                                    "200Gi",
-                                    "/var/lib/rancher/k3s/storage/pvc-1",
-                                    List.of("apps/photos-0")),
-                            new LocalVolume(
-                                    "pvc-2", "apps/old-wiki", "5Gi", "/var/lib/rancher/k3s/storage/pvc-2", List.of()));
-                    ClusterViewModel cluster = fake.createViewModel(0.5);
+                    fixture.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
+                    ClusterViewModel cluster = fixture.createViewModel();
                     cluster.onEnter();
-                    fake.completeDryRun(Map.of());
-                    fake.reportNodes("True", "True", ready);
-                    MaintenanceViewModel model =
-                            new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
+                    if (operation != OperationType.SEALING_KEY) {
+                        fixture.reportNodes();
+                    }
+                    MaintenanceViewModel model = fixture.viewModels(
+                                    adapters -> withSampleData(fixture, adapters, snapshots))
+                            .maintenance(fixture.context(), cluster);
                     model.openConfirmation(OperationType.SNAPSHOT);
                     if (operation != OperationType.SNAPSHOT) {
                         model.selectionProperty()
@@ -190,9 +238,9 @@ class MaintenanceDialogIT {
                     page.show(MaintenanceDialog.of(
                             operation,
                             model,
-                            new ViewModelFactory(fake.adapters()).changedHostKey(fake.context()),
+                            fixture.viewModels().changedHostKey(fixture.context()),
                             new FakeDesktopIntegration(),
-                            fake.prepared.spec()));
+                            fixture.cluster.spec()));
                     return page;
                 },
                 Screenshots.WIDTH,

@@ -3,22 +3,32 @@ package dev.hearth.ui.page.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.Adapters;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.ManageSnapshots;
+import dev.hearth.application.RemoveNode;
+import dev.hearth.application.RepairCluster;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRemovalRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
-import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.ui.page.run.ScriptedRun;
-import dev.hearth.ui.window.ViewModelFactory;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.wizard.PageContext;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,20 +38,106 @@ import org.junit.jupiter.api.Test;
 
 class MaintenanceViewModelIT {
     private final List<PreparedPlan> started = new ArrayList<>();
-    private FakeMonitoredCluster fake;
+    /** The arguments of the operations whose plans do not reveal them. */
+    private final List<String> calls = new ArrayList<>();
+    /** The local volumes of every node. The simulator has no storage provisioner. */
+    private List<LocalVolume> volumes = List.of();
+    /** Fails the volume query and the planning of a repair. */
+    private Optional<Problem> failure = Optional.empty();
+
+    private DashboardFixture fixture;
     private ClusterViewModel cluster;
     private MaintenanceViewModel model;
 
     private void openCluster(int servers) {
-        openCluster(new FakeMonitoredCluster(servers));
+        openCluster(DashboardFixture.shared(servers));
     }
 
-    private void openCluster(FakeMonitoredCluster fakeCluster) {
-        fake = fakeCluster;
-        cluster = fake.createViewModel(0.5);
-        model = new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
+    private void openCluster(DashboardFixture opened) {
+        fixture = opened;
+        cluster = fixture.createViewModel();
+        model = fixture.viewModels(this::recordingUseCases).maintenance(fixture.context(), cluster);
         model.onStart(started::add);
         cluster.onEnter();
+    }
+
+    private DashboardFixture.HeldUseCases recordingUseCases(Adapters adapters) {
+        return fixture.new HeldUseCases(adapters) {
+            @Override
+            public RemoveNode removeNode() {
+                return new RemoveNode(ports, adapters.planFiles(), adapters.clusters()) {
+                    @Override
+                    public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node) throws ProblemException {
+                        throwInjectedFailure();
+                        return volumes;
+                    }
+
+                    @Override
+                    public PreparedPlan plan(
+                            ClusterSpec spec, NodeSpec node, AcceptedRemovalRisks risks, Optional<Path> file)
+                            throws ProblemException, InterruptedException {
+                        calls.add("removeNode " + node.name() + " " + risks + " " + file);
+                        return super.plan(spec, node, risks, file);
+                    }
+                };
+            }
+
+            @Override
+            public RepairCluster repairCluster() {
+                return new RepairCluster(ports) {
+                    @Override
+                    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+                        throwInjectedFailure();
+                        return super.plan(spec);
+                    }
+                };
+            }
+
+            @Override
+            public ManageSnapshots manageSnapshots() {
+                return new ManageSnapshots(ports) {
+                    @Override
+                    public PreparedPlan planRestore(ClusterSpec spec, String snapshot)
+                            throws ProblemException, InterruptedException {
+                        calls.add("restore " + snapshot);
+                        return super.planRestore(spec, snapshot);
+                    }
+                };
+            }
+
+            @Override
+            public CheckRecoveryKit checkRecoveryKit() {
+                return new CheckRecoveryKit(ports, adapters.recoveryKits(), adapters.secrets(), adapters.clusters()) {
+                    @Override
+                    public PreparedPlan plan(ClusterSpec spec, Path kit, SecretRef passphrase)
+                            throws ProblemException, InterruptedException {
+                        calls.add("verifyRecoveryKit " + kit + " " + passphrase);
+                        return super.plan(spec, kit, passphrase);
+                    }
+                };
+            }
+        };
+    }
+
+    private void throwInjectedFailure() throws ProblemException {
+        if (failure.isPresent()) {
+            throw failure.get().asException();
+        }
+    }
+
+    /** Returns the operations that were started, as their plans' steps identify them. */
+    private List<OperationType> plannedOperations() {
+        return started.stream()
+                .map(prepared -> new RunEvent.RunStarted(
+                        "",
+                        RunEvent.Mode.APPLY,
+                        prepared.plan().steps().stream()
+                                .map(step -> step.info().id())
+                                .toList()))
+                .map(event -> RecordedRun.listOf(List.of(new JournalEntry(1, fixture.now, event)))
+                        .getFirst()
+                        .operation())
+                .toList();
     }
 
     private boolean isReady() {
@@ -70,8 +166,7 @@ class MaintenanceViewModelIT {
         assertFalse(isReady());
         model.confirmationTextProperty().set("node3");
         model.confirm();
-        assertEquals(
-                List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), calls);
         assertEquals(
                 List.of(OperationType.REMOVAL),
                 started.stream().map(PreparedPlan::operation).toList());
@@ -80,9 +175,10 @@ class MaintenanceViewModelIT {
 
     @Test
     void removesOfflineServerWithoutToleranceConfirmation() {
-        openCluster(3);
-        fake.completeDryRun(Map.of());
-        fake.reportNodes("True", "True", "Unknown");
+        openCluster(DashboardFixture.built(3));
+        fixture.completeDryRun();
+        fixture.setPower(false, "node3");
+        fixture.reportNodes();
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
@@ -96,9 +192,10 @@ class MaintenanceViewModelIT {
 
     @Test
     void countsOfflineServerAsFailedWhicheverNodeIsRemoved() {
-        openCluster(4);
-        fake.completeDryRun(Map.of());
-        fake.reportNodes("True", "True", "True", "Unknown");
+        openCluster(DashboardFixture.built(4));
+        fixture.completeDryRun();
+        fixture.setPower(false, "node4");
+        fixture.reportNodes();
         model.openConfirmation(OperationType.REMOVAL);
         for (String removed : List.of("node1", "node4")) {
             model.selectionProperty().set(removed);
@@ -113,14 +210,13 @@ class MaintenanceViewModelIT {
 
     @Test
     void requiresSeparateVolumeLossAcceptanceForEachNode() {
-        openCluster(4);
-        fake.volumes = List.of(new LocalVolume(
+        openCluster(DashboardFixture.planned(4, plan -> plan));
+        volumes = List.of(new LocalVolume(
                 "pvc-1", "apps/data", "5Gi", "/var/lib/rancher/k3s/storage/pvc-1", List.of("apps/db-0")));
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
-        assertEquals(
-                Optional.of(fake.volumes), model.volumesProperty().getValue().value());
+        assertEquals(Optional.of(volumes), model.volumesProperty().getValue().value());
         assertFalse(isReady(), "the fault tolerance is unchanged, but the volumes exist only on this node");
         model.volumeLossAcceptedProperty().set(true);
         assertTrue(isReady());
@@ -129,26 +225,25 @@ class MaintenanceViewModelIT {
         assertFalse(isReady(), "the acceptance applied only to node3");
         model.volumeLossAcceptedProperty().set(true);
         model.confirm();
-        assertEquals(
-                List.of("removeNode node2 " + new AcceptedRemovalRisks(false, true) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node2 " + new AcceptedRemovalRisks(false, true) + " Optional.empty"), calls);
     }
 
     @Test
     void defersVolumeCheckToRemovalWhenQueryFails() {
-        openCluster(4);
-        fake.failure = Optional.of(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
+        openCluster(DashboardFixture.planned(4, plan -> plan));
+        failure = Optional.of(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
-        assertEquals(fake.failure, model.volumesProperty().getValue().problem());
-        fake.failure = Optional.empty();
+        assertEquals(failure, model.volumesProperty().getValue().problem());
+        failure = Optional.empty();
         model.confirm();
-        assertEquals(List.of("removeNode node3 " + AcceptedRemovalRisks.NONE + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + AcceptedRemovalRisks.NONE + " Optional.empty"), calls);
     }
 
     @Test
     void refusesToRemoveLastServer() {
-        openCluster(1);
+        openCluster(DashboardFixture.planned(1, plan -> plan));
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node1");
         model.confirmationTextProperty().set("node1");
@@ -156,29 +251,29 @@ class MaintenanceViewModelIT {
         assertEquals(List.of(ProblemCode.LAST_SERVER), blockers());
         assertFalse(isReady());
         model.confirm();
-        assertEquals(List.of(), fake.calls);
+        assertEquals(List.of(), started);
         model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(ProblemCode.DRILL_ONE_SERVER), blockers());
     }
 
     @Test
     void uninstallRequiresClusterName() {
-        openCluster(2);
+        openCluster(3);
         model.openConfirmation(OperationType.UNINSTALL);
-        model.confirmationTextProperty().set("homela");
+        model.confirmationTextProperty().set("practic");
         model.confirm();
-        assertEquals(List.of(), fake.calls);
-        model.confirmationTextProperty().set("homelab");
+        assertEquals(List.of(), started);
+        model.confirmationTextProperty().set("practice");
         model.confirm();
-        assertEquals(List.of("uninstall"), fake.calls);
+        assertEquals(List.of(OperationType.UNINSTALL), plannedOperations());
         model.openConfirmation(OperationType.UNINSTALL);
         assertEquals("", model.confirmationTextProperty().get(), "the typed confirmation is cleared");
     }
 
     @Test
     void recoveryKitCheckDoesNotReplaceRecoveryPassphrase() {
-        openCluster(2);
-        fake.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
+        openCluster(DashboardFixture.planned(3, plan -> plan));
+        fixture.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
         model.openConfirmation(OperationType.KIT_CHECK);
         model.recoveryKitPathProperty().set("/media/stick/old.age");
         model.passphraseProperty().set("of the old copy");
@@ -190,25 +285,26 @@ class MaintenanceViewModelIT {
                 List.of(
                         "verifyRecoveryKit /media/stick/old.age " + SecretRef.checkPassphrase(),
                         "verifyRecoveryKit /home/me/home.age " + SecretRef.recoveryPassphrase()),
-                fake.calls);
+                calls);
         assertEquals(
                 Map.of(
                         SecretRef.recoveryPassphrase(),
                         Secret.of("good"),
                         SecretRef.checkPassphrase(),
                         Secret.of("of the old copy")),
-                fake.secrets.snapshot());
+                fixture.secrets.snapshot());
     }
 
     @Test
     void allowsRepairOnlyAfterDriftIsFound() {
-        openCluster(2);
-        fake.completeDryRun(Map.of());
+        openCluster(DashboardFixture.built(1));
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.REPAIR);
         assertFalse(isReady());
         model.cancel();
         cluster.refresh();
-        fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
+        fixture.homelab.setFault(SimulatedFault.CERTIFICATES_OLD, true);
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.REPAIR);
         model.confirm();
         assertEquals(
@@ -218,47 +314,56 @@ class MaintenanceViewModelIT {
 
     @Test
     void rotatesSealingKeyWithoutDrift() {
-        openCluster(2);
+        openCluster(3);
         model.openConfirmation(OperationType.SEALING_KEY);
         assertEquals(List.of(ProblemCode.SEALING_KEY_UNPLANNED), blockers());
-        openCluster(new FakeMonitoredCluster(2, FakeMonitoredCluster.PLATFORM));
-        fake.completeDryRun(Map.of());
+        openCluster(DashboardFixture.planned(2, plan -> plan));
         model.openConfirmation(OperationType.SEALING_KEY);
         assertEquals(List.of(ProblemCode.KIT_PASSPHRASE_MISSING), blockers());
-        fake.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
+        fixture.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
         model.openConfirmation(OperationType.SEALING_KEY);
         model.confirm();
-        assertEquals(List.of("rotateSealingKey"), fake.calls);
+        assertNotEquals(
+                fixture.dryRuns.getLast().plan().plan().fingerprint(),
+                started.getFirst().plan().fingerprint(),
+                "the plan is not the build plan");
         assertEquals(
                 List.of(OperationType.SEALING_KEY),
                 started.stream().map(PreparedPlan::operation).toList());
     }
 
-    private static EtcdSnapshot snapshot(String name, int minutes) {
-        return new EtcdSnapshot("node2", name, 6_381_600, ScriptedRun.START.minus(Duration.ofMinutes(minutes)));
+    /** Takes a snapshot on the simulator. */
+    private EtcdSnapshot takeSnapshot() throws ProblemException, InterruptedException {
+        ManageSnapshots snapshots = fixture.cluster.adapters.useCases().manageSnapshots();
+        assertEquals(
+                Optional.of(RunEvent.Outcome.READY),
+                fixture.cluster
+                        .run(snapshots.planSnapshot(fixture.cluster.spec()))
+                        .outcome());
+        fixture.settle();
+        return snapshots.list(fixture.cluster.spec()).all().getFirst();
     }
 
     @Test
-    void restoreRequiresSnapshotAndClusterName() {
-        openCluster(3);
-        fake.snapshots = new EtcdSnapshotListing(
-                List.of(snapshot("hearth-20261122-115500-node2-1", 5), snapshot("etcd-snapshot-node2-2", 300)),
-                Map.of());
+    void restoreRequiresSnapshotAndClusterName() throws Exception {
+        openCluster(DashboardFixture.built(1));
+        EtcdSnapshot older = takeSnapshot();
+        EtcdSnapshot newer = takeSnapshot();
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals(
-                List.of("hearth-20261122-115500-node2-1", "etcd-snapshot-node2-2"),
+                List.of(newer.name(), older.name()),
                 model.snapshotsProperty().getValue().value().orElseThrow().all().stream()
                         .map(EtcdSnapshot::name)
                         .toList());
-        model.selectionProperty().set("etcd-snapshot-node2-2");
+        model.selectionProperty().set(older.name());
         model.openConfirmation(OperationType.RESTORE);
-        assertEquals(Optional.of(snapshot("etcd-snapshot-node2-2", 300)), model.selectedSnapshot());
-        model.confirmationTextProperty().set("homela");
+        assertEquals(Optional.of(older), model.selectedSnapshot());
+        model.confirmationTextProperty().set("practic");
         model.confirm();
-        assertEquals(List.of(), fake.calls);
-        model.confirmationTextProperty().set("homelab");
+        assertEquals(List.of(), started);
+        model.confirmationTextProperty().set("practice");
         model.confirm();
-        assertEquals(List.of("restore etcd-snapshot-node2-2"), fake.calls);
+        assertEquals(List.of("restore " + older.name()), calls);
         assertEquals(
                 List.of(OperationType.RESTORE),
                 started.stream().map(PreparedPlan::operation).toList());
@@ -266,33 +371,27 @@ class MaintenanceViewModelIT {
     }
 
     @Test
-    void listsSnapshotsDespiteUnreachableServerAndResetsSelection() {
-        openCluster(3);
-        fake.snapshots = new EtcdSnapshotListing(
-                List.of(snapshot("by-hand-node2-3", 9)),
-                Map.of("node3", Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.13"))));
+    void listsSnapshotsDespiteUnreachableServerAndResetsSelection() throws Exception {
+        openCluster(DashboardFixture.built(3));
+        EtcdSnapshot snapshot = takeSnapshot();
+        fixture.setPower(false, "node3");
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals(
                 1,
                 model.snapshotsProperty().getValue().value().orElseThrow().all().size());
-        model.selectionProperty().set("by-hand-node2-3");
+        model.selectionProperty().set(snapshot.name());
         model.cancel();
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals("", model.selectionProperty().get());
         model.confirm();
-        assertEquals(List.of("takeSnapshot"), fake.calls);
+        assertEquals(List.of(OperationType.SNAPSHOT), plannedOperations());
     }
 
     @Test
     void doesNotListSnapshotsWithoutPassword() {
-        openCluster(2);
-        fake.completeDryRun(Map.of(
-                "node1/connect",
-                FakeMonitoredCluster.failed(
-                        "node1/connect",
-                        Problem.blocking(
-                                ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
-        fake.snapshots = new EtcdSnapshotListing(List.of(snapshot("by-hand-node2-3", 9)), Map.of());
+        openCluster(3);
+        fixture.hosts.forgetPassword("192.168.5.11");
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals(List.of(ProblemCode.SSH_PASSWORD_MISSING), blockers());
         assertEquals(Optional.empty(), model.snapshotsProperty().getValue().value());
@@ -300,42 +399,45 @@ class MaintenanceViewModelIT {
 
     @Test
     void offersUpgradeUnlessItSkipsMinorVersionOrDowngrades() {
-        openCluster(2);
-        fake.completeDryRun(Map.of());
-        fake.reportNodes("True", "True");
+        DashboardFixture built = DashboardFixture.built(1);
+        built.pinK3sRelease();
+        built.installK3s("v1.36.3+k3s1");
+        openCluster(built);
+        fixture.reportNodes();
         assertEquals(Optional.empty(), offeredUpgrade());
-        fake.version = "v1.36.1+k3s1";
-        fake.reportNodes("True", "True");
+        fixture.installK3s("v1.36.1+k3s1");
+        fixture.reportNodes();
         assertEquals(Optional.of(List.of("v1.36.1+k3s1")), offeredUpgrade());
         model.openConfirmation(OperationType.UPGRADE);
         model.confirm();
-        assertEquals(List.of("upgrade"), fake.calls);
+        assertEquals(List.of(OperationType.UPGRADE), plannedOperations());
         assertEquals(
                 List.of(OperationType.UPGRADE),
                 started.stream().map(PreparedPlan::operation).toList());
-        fake.version = "v1.35.9+k3s1";
-        fake.reportNodes("True", "True");
+        fixture.installK3s("v1.35.9+k3s1");
+        fixture.reportNodes();
         assertEquals(Optional.of(List.of("v1.35.9+k3s1")), offeredUpgrade());
         for (String other : List.of("v1.34.9+k3s1", "v1.36.4+k3s1", "v1.36.2-rc1+k3s1")) {
-            fake.version = other;
-            fake.reportNodes("True", "True");
+            fixture.installK3s(other);
+            fixture.reportNodes();
             assertEquals(Optional.empty(), offeredUpgrade(), other);
         }
     }
 
     @Test
     void offersComponentUpgrades() {
-        FakeMonitoredCluster newer = new FakeMonitoredCluster(2);
-        newer.setNewestKubeVip("v99.0.0");
-        openCluster(newer);
-        fake.completeDryRun(Map.of());
-        fake.reportNodes("True", "True");
+        DashboardFixture built = DashboardFixture.built(1);
+        built.pinK3sRelease();
+        built.installK3s("v1.36.3+k3s1");
+        built.bundleKubeVip("v99.0.0");
+        openCluster(built);
+        fixture.reportNodes();
         assertEquals(
                 Optional.of(Map.of("kube-vip", "v99.0.0")),
                 model.upgradeProperty().getValue().map(UpgradeOffer::components));
         assertEquals(Optional.of(List.of()), offeredUpgrade());
-        fake.version = "v1.34.9+k3s1";
-        fake.reportNodes("True", "True");
+        fixture.installK3s("v1.34.9+k3s1");
+        fixture.reportNodes();
         assertEquals(Optional.of(List.of()), offeredUpgrade(), "k3s stays");
     }
 
@@ -345,16 +447,19 @@ class MaintenanceViewModelIT {
      */
     @Test
     void pausesAutoRefreshWhileDialogIsOpen() {
-        openCluster(2);
-        fake.completeDryRun(Map.of());
+        openCluster(3);
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.ADD_NODE);
-        assertEquals(List.of(false, true), fake.hosts.attendedCalls);
-        fake.advanceTime(Duration.ofSeconds(30));
-        assertEquals(1, fake.dryRunListeners.size());
+        fixture.advanceTime(Duration.ofSeconds(30));
+        assertEquals(1, fixture.dryRuns.size());
+        assertEquals(
+                List.of(false, true),
+                fixture.hosts.interactiveCalls,
+                "neither a dry run nor a health poll has ended interactive mode");
         model.cancel();
-        fake.advanceTime(Duration.ofSeconds(30));
-        assertEquals(2, fake.dryRunListeners.size());
-        assertEquals(List.of(false, true, false), fake.hosts.attendedCalls);
+        fixture.advanceTime(Duration.ofSeconds(30));
+        assertEquals(2, fixture.dryRuns.size());
+        assertFalse(fixture.hosts.interactiveCalls.getLast());
     }
 
     private Optional<List<String>> offeredUpgrade() {
@@ -363,40 +468,34 @@ class MaintenanceViewModelIT {
 
     @Test
     void blocksOnMissingPasswordButNotOnWrongOne() {
-        openCluster(2);
-        fake.completeDryRun(Map.of(
-                "node1/connect",
-                FakeMonitoredCluster.failed(
-                        "node1/connect",
-                        Problem.blocking(
-                                ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
+        openCluster(3);
+        fixture.hosts.forgetPassword("192.168.5.11");
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(ProblemCode.SSH_PASSWORD_MISSING), blockers());
         assertFalse(isReady());
-        openCluster(2);
-        fake.completeDryRun(Map.of(
-                "node1/facts",
-                FakeMonitoredCluster.failed(
-                        "node1/facts",
-                        Problem.blocking(
-                                ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.11", "user", "hearth")))));
+        openCluster(DashboardFixture.built(2));
+        fixture.homelab.setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
+        fixture.completeDryRun();
+        assertFalse(cluster.secretPromptsProperty().getValue().isEmpty());
         model.openConfirmation(OperationType.FAILOVER_TEST);
         assertEquals(List.of(), blockers(), "a wrong password does not block, because the correct one may be lost");
     }
 
     @Test
     void showsPreparationFailureAndAllowsRetry() {
-        openCluster(2);
-        fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
+        openCluster(DashboardFixture.built(1));
+        fixture.homelab.setFault(SimulatedFault.CERTIFICATES_OLD, true);
+        fixture.completeDryRun();
         model.openConfirmation(OperationType.REPAIR);
-        fake.failure = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        failure = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         model.confirm();
         assertEquals(List.of(ProblemCode.MIRROR_UNREACHABLE), blockers());
         assertEquals(
                 Optional.of(OperationType.REPAIR),
                 model.confirmationProperty().getValue().map(MaintenanceViewModel.Confirmation::operation));
         assertEquals(List.of(), started);
-        fake.failure = Optional.empty();
+        failure = Optional.empty();
         model.confirm();
         assertEquals(
                 List.of(OperationType.REPAIR),
@@ -406,19 +505,19 @@ class MaintenanceViewModelIT {
 
     @Test
     void closesConfirmationWhenPageIsLeftOrPlanChanges() {
-        openCluster(2);
+        openCluster(3);
         List<String> closed = new ArrayList<>();
         List<Runnable> exits = List.of(
-                cluster::onLeave, () -> fake.draft.open(ClusterDraft.empty().withName("lab")));
+                cluster::onLeave, () -> fixture.draft.open(ClusterDraft.empty().withName("lab")));
         for (Runnable exit : exits) {
             model.openConfirmation(OperationType.UNINSTALL);
             model.onConfirmationClosed(() -> closed.add("over"));
-            model.confirmationTextProperty().set("homelab");
+            model.confirmationTextProperty().set("practice");
             exit.run();
             assertEquals(Optional.empty(), model.confirmationProperty().getValue());
             model.confirm();
         }
-        assertEquals(List.of(), fake.calls);
+        assertEquals(List.of(), started);
         assertEquals(List.of("over", "over"), closed);
     }
 
@@ -427,12 +526,12 @@ class MaintenanceViewModelIT {
         openCluster(3);
         List<Runnable> background = new ArrayList<>();
         PageContext slow = new PageContext(
-                fake.draft,
-                fake.context().texts(),
+                fixture.draft,
+                fixture.context().texts(),
                 Runnable::run,
                 background::add,
-                fake.context().clock());
-        model = new ViewModelFactory(fake.adapters()).maintenance(slow, cluster);
+                fixture.context().clock());
+        model = fixture.viewModels(this::recordingUseCases).maintenance(slow, cluster);
         model.onStart(started::add);
         model.openAndConfirm(OperationType.REMOVAL, "node2", "node2", true);
         model.cancel();
@@ -441,8 +540,7 @@ class MaintenanceViewModelIT {
         background.forEach(Runnable::run);
         assertEquals(List.of(), started);
         last.run();
-        assertEquals(
-                List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + new AcceptedRemovalRisks(true, false) + " Optional.empty"), calls);
         assertEquals(1, started.size());
     }
 }

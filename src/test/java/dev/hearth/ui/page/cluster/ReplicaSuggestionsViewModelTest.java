@@ -2,7 +2,10 @@
 package dev.hearth.ui.page.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.JournalStore;
+import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.platform.ReplicaIncrease.Target;
 import dev.hearth.domain.problem.Problem;
@@ -10,108 +13,123 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
+import dev.hearth.simulator.data.SimulatedGitRepository;
+import dev.hearth.simulator.fault.FaultScenarios;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.ui.testing.FixedJournals;
 import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReplicaSuggestionsViewModelTest {
-    private static final ReplicaIncrease POSTGRES = new ReplicaIncrease(
-            Target.POSTGRES,
-            List.of(new ReplicaIncrease.LineEdit("apps/blog/db.yaml", 5, "  instances: 2", "  instances: 3")));
-    private static final ReplicaIncrease VOLUMES = new ReplicaIncrease(Target.VOLUMES, List.of());
+    private static final String DATABASE = "apps/blog/db.yaml";
+    private static final Map<String, String> FILES = Map.of(
+            DATABASE,
+            "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 2\n",
+            "apps/longhorn/values.yaml",
+            "defaultReplicaCount: 2\n");
 
-    private static final ReplicaIncrease ARGOCD = new ReplicaIncrease(Target.ARGOCD, List.of());
+    private DashboardFixture fixture;
+    private ReplicaSuggestionsViewModel model;
+    private String initialCommit;
 
-    private static ReplicaSuggestionsViewModel openGrownCluster(FakeMonitoredCluster fake) {
-        fake.replicaSuggestions = List.of(POSTGRES, VOLUMES, ARGOCD);
-        fake.journal = List.of(new JournalEntry(
-                1,
-                fake.now,
-                new RunEvent.RunStarted(
-                        "",
-                        RunEvent.Mode.APPLY,
-                        Stream.of("node1/connect", "node2/connect", "cluster/vip", "cluster/verify")
-                                .map(StepId::of)
-                                .toList())));
-        return open(fake);
+    /** Opens a cluster whose first build had the given number of nodes. */
+    private void open(int nodes, int initialNodes) {
+        fixture = DashboardFixture.planned(
+                nodes,
+                plan -> FaultScenarios.withDnsAndGit(
+                        plan.withPlatform(plan.platform().withHighAvailability("no"))));
+        initialCommit = repository().commit("main", FILES, List.of(), fixture.now);
+        List<StepId> steps = Stream.concat(
+                        IntStream.rangeClosed(1, initialNodes).mapToObj(i -> "node" + i + "/connect"),
+                        Stream.of("cluster/vip", "cluster/verify"))
+                .map(StepId::of)
+                .toList();
+        List<JournalEntry> journal =
+                List.of(new JournalEntry(1, fixture.now, new RunEvent.RunStarted("", RunEvent.Mode.APPLY, steps)));
+        ClusterViewModel cluster = fixture.createViewModel();
+        model = new ViewModelFactory(new ForwardingAdapters(fixture.cluster.adapters) {
+                    @Override
+                    public JournalStore journals() {
+                        return new FixedJournals(name -> journal);
+                    }
+                })
+                .replicaSuggestions(fixture.context(), cluster);
+        cluster.onEnter();
+        fixture.completeDryRun();
     }
 
-    private static ReplicaSuggestionsViewModel open(FakeMonitoredCluster fake) {
-        ClusterViewModel cluster = fake.createViewModel(0.5);
-        ReplicaSuggestionsViewModel model =
-                new ViewModelFactory(fake.adapters()).replicaSuggestions(fake.context(), cluster);
-        cluster.onEnter();
-        fake.completeDryRun(Map.of());
-        return model;
+    private SimulatedGitRepository repository() {
+        return fixture.homelab.world().cluster().git();
+    }
+
+    private SimulatedGitRepository.Head head() {
+        return repository().head("main").orElseThrow();
+    }
+
+    private List<Target> targets() {
+        return model.stateProperty().getValue().suggestions().stream()
+                .map(ReplicaIncrease::target)
+                .toList();
+    }
+
+    private ReplicaIncrease suggestion(Target target) {
+        return model.stateProperty().getValue().suggestions().get(targets().indexOf(target));
     }
 
     @Test
-    void removesSuggestionAfterPushOrDecline() {
-        FakeMonitoredCluster fake = new FakeMonitoredCluster(3);
-        ReplicaSuggestionsViewModel model = openGrownCluster(fake);
+    void removesSuggestionAfterPushOrDecline() throws Exception {
+        open(3, 2);
+        assertEquals(List.of(Target.POSTGRES, Target.VOLUMES, Target.ARGOCD), targets());
+        assertEquals(initialCommit, head().commit(), "loading the suggestions changes nothing");
+        model.push(suggestion(Target.POSTGRES));
         assertEquals(
-                List.of(POSTGRES, VOLUMES, ARGOCD),
-                model.stateProperty().getValue().suggestions());
-        assertEquals(List.of(), fake.calls, "loading the suggestions changes nothing");
-        model.push(POSTGRES);
-        assertEquals(Optional.of("abc1234"), model.stateProperty().getValue().pushed());
-        model.decline(VOLUMES);
-        assertEquals(List.of("pushReplicaIncrease postgres", "declineReplicaIncrease volumes"), fake.calls);
-        assertEquals(List.of(ARGOCD), model.stateProperty().getValue().suggestions());
+                Optional.of(head().commit()), model.stateProperty().getValue().pushed());
+        assertTrue(head().files().get(DATABASE).contains("instances: 3"));
+        model.decline(suggestion(Target.VOLUMES));
+        assertEquals(List.of(Target.ARGOCD), targets());
+        assertEquals(
+                List.of(suggestion(Target.ARGOCD)),
+                fixture.cluster.adapters.useCases().increaseReplicas().suggest(fixture.cluster.spec()),
+                "the declined suggestion does not return");
     }
 
     @Test
     void argoCdSuggestionEditsPlanInsteadOfPushing() {
-        FakeMonitoredCluster fake = new FakeMonitoredCluster(3);
-        ReplicaSuggestionsViewModel model = openGrownCluster(fake);
+        open(3, 2);
         List<String> shown = new ArrayList<>();
-        model.onPlanChanged(() -> shown.add(fake.draft.get().platform().highAvailability()));
-        model.push(ARGOCD);
+        model.onPlanChanged(() -> shown.add(fixture.draft.get().platform().highAvailability()));
+        model.push(suggestion(Target.ARGOCD));
         assertEquals(List.of("yes"), shown);
-        assertEquals(List.of(), fake.calls, "nothing is pushed, because a run applies the change");
-        assertEquals(
-                List.of(POSTGRES, VOLUMES), model.stateProperty().getValue().suggestions());
+        assertEquals(initialCommit, head().commit(), "nothing is pushed, because a run applies the change");
+        assertEquals(List.of(Target.POSTGRES, Target.VOLUMES), targets());
     }
 
     @Test
     void omitsArgoCdSuggestionIfBuiltWithThreeNodes() {
-        FakeMonitoredCluster fake = new FakeMonitoredCluster(3);
-        fake.replicaSuggestions = List.of(POSTGRES, ARGOCD);
-        fake.journal = List.of(new JournalEntry(
-                1,
-                fake.now,
-                new RunEvent.RunStarted(
-                        "",
-                        RunEvent.Mode.APPLY,
-                        Stream.of("node1/connect", "node2/connect", "node3/connect", "cluster/vip", "cluster/verify")
-                                .map(StepId::of)
-                                .toList())));
-        assertEquals(List.of(POSTGRES), open(fake).stateProperty().getValue().suggestions());
+        open(3, 3);
+        assertEquals(List.of(Target.POSTGRES, Target.VOLUMES), targets());
     }
 
     @Test
     void keepsSuggestionAndShowsErrorWhenPushFails() {
-        FakeMonitoredCluster fake = new FakeMonitoredCluster(3);
-        ReplicaSuggestionsViewModel model = openGrownCluster(fake);
-        fake.failure = Optional.of(Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of()));
-        model.push(POSTGRES);
-        assertEquals(fake.failure, model.stateProperty().getValue().problem());
+        open(3, 2);
+        fixture.homelab.setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, true);
+        model.push(suggestion(Target.POSTGRES));
         assertEquals(
-                List.of(POSTGRES, VOLUMES, ARGOCD),
-                model.stateProperty().getValue().suggestions());
+                Optional.of(ProblemCode.GIT_HOST_KEY_CHANGED),
+                model.stateProperty().getValue().problem().map(Problem::code));
+        assertEquals(List.of(Target.POSTGRES, Target.VOLUMES, Target.ARGOCD), targets());
     }
 
     @Test
     void suggestsNothingForTwoNodes() {
-        assertEquals(
-                List.of(),
-                openGrownCluster(new FakeMonitoredCluster(2))
-                        .stateProperty()
-                        .getValue()
-                        .suggestions());
+        open(2, 2);
+        assertEquals(List.of(), targets());
     }
 }
