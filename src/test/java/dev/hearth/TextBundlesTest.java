@@ -4,10 +4,13 @@ package dev.hearth;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.message.EnumIds;
+import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
+import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.Preflight;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageStatus;
@@ -59,13 +62,17 @@ class TextBundlesTest {
         List<String> missing = new ArrayList<>();
         Stream.of(PageId.values()).forEach(page -> addIfMissing("page." + page.id() + ".title", missing));
         Stream.of(PageStatus.values()).forEach(state -> addIfMissing("step.state." + state.id(), missing));
-        Stream.of(PlannedChange.Verb.values()).forEach(verb -> addIfMissing("verb." + toKebabCase(verb), missing));
-        Stream.of(StepStatus.values()).forEach(status -> addIfMissing("status." + toKebabCase(status), missing));
-        Stream.of(Preflight.Status.values()).forEach(status -> addIfMissing("finding." + toKebabCase(status), missing));
+        Stream.of(PlannedChange.Verb.values()).forEach(verb -> addIfMissing("verb." + EnumIds.of(verb), missing));
+        Stream.of(StepStatus.values()).forEach(status -> addIfMissing("status." + EnumIds.of(status), missing));
+        Stream.of(Preflight.Status.values()).forEach(status -> addIfMissing("finding." + EnumIds.of(status), missing));
         for (OperationType operation : OperationType.values()) {
             List.of("title", "keep").forEach(part -> addIfMissing("run.close." + operation.id() + "." + part, missing));
             addIfMissing("run.stop." + operation.id(), missing);
+            addIfMissing("dashboard.operation." + operation.id(), missing);
         }
+        Stream.of(AddressOwner.Kind.values()).forEach(kind -> addIfMissing("kind." + kind.id(), missing));
+        Stream.of(LocalNetwork.TcpProbeResult.State.values())
+                .forEach(state -> addIfMissing("add-node.probe." + EnumIds.of(state), missing));
         assertEquals(List.of(), missing);
     }
 
@@ -180,10 +187,6 @@ class TextBundlesTest {
         if (!ENGLISH.has(key) || ENGLISH.get(key).isBlank()) {
             missing.add(key);
         }
-    }
-
-    private static String toKebabCase(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     private static List<Path> listFiles(Path folder, String suffix) throws IOException {

@@ -2,6 +2,7 @@
 package dev.hearth.application;
 
 import dev.hearth.application.run.JournalStore;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -14,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Deletes what this computer stores about a cluster or draft. It contacts no machine, so the cluster keeps running. */
@@ -40,7 +40,7 @@ public class ForgetCluster {
 
         /** Returns the id used in text keys ({@code forget.secret.<id>}). */
         public String id() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return EnumIds.of(this);
         }
     }
 

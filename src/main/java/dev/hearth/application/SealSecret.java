@@ -2,6 +2,7 @@
 package dev.hearth.application;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -19,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,7 +48,7 @@ public class SealSecret {
 
         /** Returns kubeseal's name for the scope. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return EnumIds.of(this);
         }
     }
 

@@ -3,18 +3,18 @@ package dev.hearth.bootstrap;
 
 import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.fault.SimulatedFault;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Exposes a fault of the simulated homelab to the UI. */
 record PracticeFaultSwitch(SimulatedHomelab homelab, SimulatedFault fault) implements InjectableFault {
     @Override
     public String id() {
-        return fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(fault);
     }
 
     @Override

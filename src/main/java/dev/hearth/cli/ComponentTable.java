@@ -6,6 +6,7 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.StepOwners;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
@@ -14,7 +15,6 @@ import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -181,11 +181,7 @@ final class ComponentTable {
     }
 
     private String label(State state) {
-        return texts.get(
-                state == State.DONE
-                        ? "status.done"
-                        : "components.state."
-                                + state.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return texts.get(state == State.DONE ? "status.done" : "components.state." + EnumIds.of(state));
     }
 
     private static int maxLength(Stream<String> cells) {

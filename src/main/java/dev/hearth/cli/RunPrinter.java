@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
@@ -96,8 +97,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
     /** Prints the last line of a run. A dry run has its own messages because it changes nothing. */
     static void printOutcome(Terminal terminal, RunEvent.RunEnded ended, boolean dryRun, int changes) {
         terminal.printMessage(
-                "cli.outcome." + (dryRun ? "dry-run." : "")
-                        + ended.outcome().name().toLowerCase(Locale.ROOT),
+                "cli.outcome." + (dryRun ? "dry-run." : "") + EnumIds.of(ended.outcome()),
                 Map.of("changes", String.valueOf(changes), "seconds", formatSeconds(ended.duration())));
     }
 
@@ -139,8 +139,8 @@ final class RunPrinter implements Consumer<JournalEntry> {
     }
 
     static String formatChange(PlannedChange change, Texts texts) {
-        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + texts.get(change.subject())
-                + " (" + change.target() + ")";
+        return texts.get("verb." + EnumIds.of(change.verb())) + " " + texts.get(change.subject()) + " ("
+                + change.target() + ")";
     }
 
     static String formatSeconds(Duration duration) {

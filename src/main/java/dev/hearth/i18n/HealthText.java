@@ -5,10 +5,10 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -98,7 +98,7 @@ public final class HealthText {
         }
         new TreeMap<>(health.expiringCertificates())
                 .forEach((certificate, expiry) -> lines.add(texts.get(
-                        "health.expiring." + certificate.name().toLowerCase(Locale.ROOT)
+                        "health.expiring." + EnumIds.of(certificate)
                                 + (certificate == ClusterHealth.CertificateKind.K3S && spec.isAdopted()
                                         ? ".adopted"
                                         : ""),
@@ -112,7 +112,7 @@ public final class HealthText {
      * @param inSync whether everything that was checked matches the plan
      */
     public static String level(ClusterHealth health, boolean inSync, Texts texts) {
-        return texts.get("health." + health.level(inSync).name().toLowerCase(Locale.ROOT));
+        return texts.get("health." + EnumIds.of(health.level(inSync)));
     }
 
     /**
@@ -123,13 +123,12 @@ public final class HealthText {
         boolean partial = health.level(true) == ClusterHealth.Level.HEALTHY
                 && health.components().stream()
                         .anyMatch(component -> component.state() == ComponentHealth.State.UNKNOWN);
-        return texts.get(
-                "health.summary." + health.level(true).name().toLowerCase(Locale.ROOT) + (partial ? ".partial" : ""));
+        return texts.get("health.summary." + EnumIds.of(health.level(true)) + (partial ? ".partial" : ""));
     }
 
     /** Returns the label of a component's state, such as "Degraded". */
     public static String state(ComponentHealth.State state, Texts texts) {
-        return texts.get("health.component." + state.name().toLowerCase(Locale.ROOT));
+        return texts.get("health.component." + EnumIds.of(state));
     }
 
     public static String workloads(ClusterHealth.Workloads counts, Texts texts) {

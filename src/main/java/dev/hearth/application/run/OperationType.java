@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.application.run;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.state.RunEvent;
-import java.util.Locale;
 
 /** The purpose of a run. */
 public enum OperationType {
@@ -39,6 +39,6 @@ public enum OperationType {
 
     /** Returns the id used in text keys ({@code run.operation.<id>}). */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

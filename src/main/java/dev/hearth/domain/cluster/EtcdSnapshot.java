@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.message.EnumIds;
 import java.time.Instant;
-import java.util.Locale;
 
 /**
  * An etcd snapshot file on a server. It can also stand for the server's live etcd data, from which the cluster can be
@@ -25,7 +25,7 @@ public record EtcdSnapshot(String node, String name, long bytes, Instant created
 
         /** Returns the id used in text keys ({@code snapshot.by.<id>}). */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
     }
 

@@ -2,7 +2,6 @@
 package dev.hearth.domain.message;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -308,7 +307,7 @@ public enum MessageKey {
 
     /** Returns the stored form, such as {@code not-found}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 
     public String bundleKey() {

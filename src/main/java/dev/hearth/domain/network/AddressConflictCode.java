@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /** The type of an address conflict. */
 public enum AddressConflictCode {
@@ -22,6 +22,6 @@ public enum AddressConflictCode {
 
     /** Returns the id used in text keys and machine-readable output, such as {@code outside-subnet}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

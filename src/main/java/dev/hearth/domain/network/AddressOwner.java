@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.network;
 
+import dev.hearth.domain.message.EnumIds;
 import java.util.Comparator;
-import java.util.Locale;
 
 /**
  * The owner of an address or range. Owners are ordered so that, in a conflict, the first of the two is the one whose
@@ -79,7 +79,7 @@ public record AddressOwner(Kind kind, String name) implements Comparable<Address
 
         /** Returns the id used in text keys, as in {@code owner.vip}. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
     }
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.platform;
 
+import dev.hearth.domain.message.EnumIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -45,7 +45,7 @@ public record ReplicaIncrease(Target target, List<LineEdit> lines) {
 
         /** Returns the lower-case name that users type. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
 
         @Override

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.problem;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /**
  * All problem types. The texts of each are in the {@code problems} bundle under {@code problem.<id>.*}. A test fails if
@@ -783,6 +783,6 @@ public enum ProblemCode {
 
     /** Returns the id used in text keys and machine-readable output, such as {@code ssh-auth-failed}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.problem;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /**
  * The severity of a problem. Only {@link #BLOCKING} stops an operation. The user may accept a {@link #SHOULD_FIX}
@@ -14,6 +14,6 @@ public enum Severity {
 
     /** Returns the id used in text keys, such as {@code should-fix}. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

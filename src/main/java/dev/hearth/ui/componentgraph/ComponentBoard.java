@@ -3,13 +3,13 @@ package dev.hearth.ui.componentgraph;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.SegmentedControl;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -57,7 +57,7 @@ public final class ComponentBoard extends VBox {
         ALL_STEPS;
 
         String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
     }
 

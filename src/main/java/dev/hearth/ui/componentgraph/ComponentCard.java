@@ -3,9 +3,9 @@ package dev.hearth.ui.componentgraph;
 
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -54,7 +54,7 @@ public record ComponentCard(
         NOT_CHECKED;
 
         String textKey() {
-            return "components.drift." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return "components.drift." + EnumIds.of(this);
         }
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.componentgraph;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /** The state shown on a card or on a node's row. */
 public enum ComponentState {
@@ -36,6 +36,6 @@ public enum ComponentState {
     }
 
     String textKey() {
-        return "components.state." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "components.state." + EnumIds.of(this);
     }
 }

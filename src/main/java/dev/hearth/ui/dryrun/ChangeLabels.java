@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.dryrun;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.Texts;
-import java.util.Locale;
 
 /** Display names of the targets, components, verbs and subjects of changes. */
 public record ChangeLabels(Texts texts) {
@@ -25,7 +25,7 @@ public record ChangeLabels(Texts texts) {
     }
 
     public String verb(PlannedChange.Verb verb) {
-        return texts.get("verb." + verb.name().toLowerCase(Locale.ROOT));
+        return texts.get("verb." + EnumIds.of(verb));
     }
 
     public String subject(PlannedChange change) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepInfo;
@@ -10,7 +11,6 @@ import dev.hearth.i18n.Texts;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -98,9 +98,7 @@ public final class PlanLabels {
         return texts.get(
                 status == StepStatus.WAITING
                         ? waitingKey
-                        : status == StepStatus.FAILED
-                                ? failedKey
-                                : "status." + status.name().toLowerCase(Locale.ROOT));
+                        : status == StepStatus.FAILED ? failedKey : "status." + EnumIds.of(status));
     }
 
     /** Returns a shorter status text for narrow spaces. */
@@ -173,7 +171,7 @@ public final class PlanLabels {
     }
 
     public String change(PlannedChange change) {
-        String verb = texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT));
+        String verb = texts.get("verb." + EnumIds.of(change.verb()));
         return texts.get("graph.change", Map.of("verb", verb, "subject", evidence(change.subject())));
     }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.fx.Icon;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -16,7 +16,7 @@ public final class StatusStyle {
 
     static {
         for (StepStatus status : StepStatus.values()) {
-            CLASSES.put(status, PseudoClass.getPseudoClass(status.name().toLowerCase(Locale.ROOT)));
+            CLASSES.put(status, PseudoClass.getPseudoClass(EnumIds.of(status)));
         }
     }
 

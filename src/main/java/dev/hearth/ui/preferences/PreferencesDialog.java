@@ -2,6 +2,7 @@
 package dev.hearth.ui.preferences;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ProxySetting;
 import dev.hearth.port.UserPreferences;
@@ -15,7 +16,6 @@ import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -106,7 +106,7 @@ public final class PreferencesDialog {
                 "preferences-" + key,
                 texts.get("preferences." + key),
                 texts.get("help.preferences"),
-                each -> texts.get("preferences." + key + "." + each.name().toLowerCase(Locale.ROOT)));
+                each -> texts.get("preferences." + key + "." + EnumIds.of(each)));
         box.setMaxWidth(Double.MAX_VALUE);
         box.getItems().setAll(type.getEnumConstants());
         box.setValue(current);

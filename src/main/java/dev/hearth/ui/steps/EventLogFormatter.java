@@ -3,6 +3,7 @@ package dev.hearth.ui.steps;
 
 import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
@@ -85,8 +86,8 @@ public final class EventLogFormatter {
             case RunEvent.RunProblem e ->
                 Optional.of(ProblemText.of(e.problem(), labels.texts()).found());
             case RunEvent.RunEnded e ->
-                Optional.of(labels.texts().get("run.phase." + e.outcome().name().toLowerCase(java.util.Locale.ROOT))
-                        + " " + PlanLabels.formatDuration(e.duration()));
+                Optional.of(labels.texts().get("run.phase." + EnumIds.of(e.outcome())) + " "
+                        + PlanLabels.formatDuration(e.duration()));
         };
     }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.subnetmap;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.network.AddressOwner;
-import java.util.Locale;
 
 /** The colour roles of the subnet map. Each has a CSS property {@code -hearth-map-<id>}. */
 enum MapColourRole {
@@ -25,7 +25,7 @@ enum MapColourRole {
     CURSOR;
 
     String cssProperty() {
-        return "-hearth-map-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return "-hearth-map-" + EnumIds.of(this);
     }
 
     static MapColourRole of(AddressOwner.Kind kind) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.FieldPath;
-import java.util.Locale;
 import java.util.Optional;
 
 /** The wizard's pages, in order. */
@@ -20,7 +20,7 @@ public enum PageId {
 
     /** Returns the id used in text keys ({@code page.<id>.title}) and control ids. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumIds.of(this);
     }
 
     /** Returns the page that has a field, or empty for a field that exists only in plan files. */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /** The status of a page in the step list. */
 public enum PageStatus {
@@ -19,6 +19,6 @@ public enum PageStatus {
 
     /** Returns the id used in text keys ({@code step.state.<id>}) and style classes. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

@@ -2,13 +2,13 @@
 package dev.hearth.ui.wizard;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import javafx.geometry.Pos;
@@ -62,7 +62,7 @@ final class PracticeGuideView extends VBox {
     }
 
     private void show(PracticeGuide.State state) {
-        String phase = state.phase().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String phase = EnumIds.of(state.phase());
         text.setText(texts.get(
                 "guide." + phase,
                 Map.of(

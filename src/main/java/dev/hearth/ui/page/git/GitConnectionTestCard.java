@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.git;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Card;
@@ -14,7 +15,6 @@ import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.page.git.GitConnectionTestViewModel.Phase;
 import dev.hearth.ui.page.git.GitConnectionTestViewModel.State;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.Map;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
@@ -112,11 +112,7 @@ final class GitConnectionTestCard extends VBox {
     }
 
     private void addContents(RepositoryContents contents) {
-        String key = "git.contents."
-                + contents.ownership(page.clusterName())
-                        .name()
-                        .toLowerCase(Locale.ROOT)
-                        .replace('_', '-');
+        String key = "git.contents." + EnumIds.of(contents.ownership(page.clusterName()));
         boolean needsDecision = contents.needsUserDecision(page.clusterName());
         Map<String, String> values = Map.of(
                 "branch",

@@ -2,7 +2,7 @@
 package dev.hearth.ui.page.git;
 
 import dev.hearth.domain.cluster.ClusterDraft.Git;
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /** The kind of Git repository. */
 enum RepositoryKind {
@@ -12,7 +12,7 @@ enum RepositoryKind {
     FOLDER;
 
     String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumIds.of(this);
     }
 
     /** Returns the kind named in the draft. If there is none, infers it from the location, as for plan files. */

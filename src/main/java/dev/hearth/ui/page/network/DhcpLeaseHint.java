@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.network;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.Ipv4;
@@ -8,7 +9,6 @@ import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.ui.fx.Icon;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,6 +90,6 @@ enum DhcpLeaseHint {
 
     /** Returns the ID used in text keys: {@code router.leases.<id>}. */
     String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumIds.of(this);
     }
 }

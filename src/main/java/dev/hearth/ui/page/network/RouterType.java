@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.network;
 
-import java.util.Locale;
+import dev.hearth.domain.message.EnumIds;
 
 /** Common home routers, distinguished by where their DHCP settings are. */
 enum RouterType {
@@ -24,6 +24,6 @@ enum RouterType {
 
     /** Returns the ID used in text keys: {@code router.<id>}. */
     String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumIds.of(this);
     }
 }

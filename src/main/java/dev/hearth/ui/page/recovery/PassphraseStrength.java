@@ -2,8 +2,8 @@
 package dev.hearth.ui.page.recovery;
 
 import com.nulabinc.zxcvbn.Zxcvbn;
+import dev.hearth.domain.message.EnumIds;
 import java.util.List;
-import java.util.Locale;
 
 /** How well a passphrase resists guessing, based on its zxcvbn score. */
 public enum PassphraseStrength {
@@ -71,6 +71,6 @@ public enum PassphraseStrength {
     }
 
     String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

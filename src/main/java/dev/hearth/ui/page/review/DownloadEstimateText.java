@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.review;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ArtifactRepository.ChecksumSource;
 import dev.hearth.port.DownloadEstimate;
@@ -53,7 +54,7 @@ record DownloadEstimateText(Texts texts) {
      * @param mirrored whether the plan uses a download mirror, which then also supplies the checksum
      */
     String provenanceText(ChecksumSource provenance, boolean mirrored) {
-        String key = "provenance." + provenance.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String key = "provenance." + EnumIds.of(provenance);
         return texts.get(mirrored && provenance != ChecksumSource.FIRST_SEEN ? key + ".mirror" : key);
     }
 

@@ -4,11 +4,11 @@ package dev.hearth.ui.page.review;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Describes the account that Hearth uses on each machine and the privileges that it has. */
@@ -39,7 +39,7 @@ record PermissionsText(Texts texts) {
         }
         List<String> lines = new ArrayList<>();
         nodesByLogin.forEach((login, nodes) -> lines.add(texts.get(
-                "review.permissions." + login.elevation().name().toLowerCase(Locale.ROOT),
+                "review.permissions." + EnumIds.of(login.elevation()),
                 Map.of(
                         "user",
                         login.user(),

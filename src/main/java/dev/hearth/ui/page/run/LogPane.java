@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.run;
 
 import dev.hearth.application.run.LogLevel;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
@@ -15,7 +16,6 @@ import dev.hearth.ui.graph.StepGroup;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -96,8 +96,7 @@ final class LogPane extends VBox {
                 createDropdown("place", texts, id -> id.isEmpty() ? texts.get("run.log.all") : changeLabels.target(id));
         component = createDropdown(
                 "component", texts, id -> texts.get(id.isEmpty() ? "run.log.component.all" : "component." + id));
-        level = createDropdown(
-                "level", texts, each -> texts.get("run.log.level." + each.name().toLowerCase(Locale.ROOT)));
+        level = createDropdown("level", texts, each -> texts.get("run.log.level." + EnumIds.of(each)));
         level.getItems().setAll(Detail.values());
         level.getSelectionModel().selectFirst();
         step.setId("run-log-step");

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
-import java.util.Locale;
 
 /** The phase of the run shown on the page. */
 enum RunPhase {
@@ -49,6 +49,6 @@ enum RunPhase {
 
     /** Returns the ID used in the text keys {@code run.phase.*} and in pseudo-classes. */
     String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumIds.of(this);
     }
 }

@@ -2,8 +2,8 @@
 package dev.hearth.ui.page.summary;
 
 import dev.hearth.domain.cluster.WellKnownStepIds;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.engine.plan.StepId;
-import java.util.Locale;
 
 /** The properties that a run verifies, in build order, each with the step that checks it. */
 enum VerificationItem {
@@ -34,6 +34,6 @@ enum VerificationItem {
 
     /** Returns the ID used in text keys ({@code done.proof.<id>}) and control IDs. */
     String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return EnumIds.of(this);
     }
 }

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.welcome;
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
@@ -29,7 +30,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -299,10 +299,7 @@ public final class WelcomePage implements WizardPage {
                 && healthCheck.healthyMembers() < healthCheck.servers();
         Label state = Labels.singleLine(
                 texts.get(
-                        "welcome.open."
-                                + (membersMissing
-                                        ? "voting"
-                                        : healthCheck.level().name().toLowerCase(Locale.ROOT)),
+                        "welcome.open." + (membersMissing ? "voting" : EnumIds.of(healthCheck.level())),
                         Map.of(
                                 "voting",
                                 String.valueOf(healthCheck.healthyMembers()),

@@ -3,6 +3,7 @@ package dev.hearth.ui.page.welcome;
 
 import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.UnfinishedRuns;
@@ -18,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -133,7 +133,7 @@ public final class WelcomeViewModel implements PageModel {
 
         /** Returns the ID used in text keys ({@code welcome.open.<id>}) and control IDs. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
     }
 

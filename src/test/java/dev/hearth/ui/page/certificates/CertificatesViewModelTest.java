@@ -270,7 +270,10 @@ class CertificatesViewModelTest {
     void everyProviderHasCredentialUrlAndPermissions(DnsProviderOption provider) {
         type("certificates.provider", provider.id());
         assertTrue(provider.credentialUrl().startsWith("https://"));
-        assertFalse(provider.minimumPermissions(page.certificates()).isBlank());
+        // An acme-dns account can update only its own TXT record, so there are no permissions to choose.
+        assertEquals(
+                provider == DnsProviderOption.ACME_DNS,
+                provider.minimumPermissions(page.certificates()).isBlank());
     }
 
     @Test

@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.review;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,6 +16,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.i18n.Texts;
+import dev.hearth.manifest.CoreDnsManifests;
 import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fixture.RecordingKubernetesApis;
@@ -109,6 +111,10 @@ class ReviewMatchesBuildIT {
             created.add("ConfigMap argocd/hearth-proof");
         }
         assertEquals(announcedByBuild, planned);
+        // k3s creates this Service. The build applies one field to it, which is a change and not a creation.
+        String dnsService = CoreDnsManifests.SERVICE.toString();
+        assertTrue(created.remove(dnsService));
+        assertTrue(subjects(planned, TEXTS.get("verb.change")).contains(dnsService), planned::toString);
         assertEquals(created, subjects(planned, "Create"));
         assertEquals(names(requests.requested(Verb.DELETE)), subjects(planned, "Remove"));
     }

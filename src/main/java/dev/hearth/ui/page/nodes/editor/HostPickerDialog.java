@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.nodes.editor;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.domain.ssh.SshHostList;
 import dev.hearth.i18n.Texts;
@@ -17,7 +18,6 @@ import dev.hearth.ui.page.nodes.editor.HostPickerViewModel.Candidate;
 import dev.hearth.ui.page.nodes.editor.HostPickerViewModel.Source;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,8 +120,7 @@ public final class HostPickerDialog {
                     .filter(candidate -> candidate.source() == source)
                     .toList();
             if (!fromSource.isEmpty()) {
-                rows.add(Labels.wrapping(
-                        texts.get("hosts.source." + source.name().toLowerCase(Locale.ROOT)), "h-medium"));
+                rows.add(Labels.wrapping(texts.get("hosts.source." + EnumIds.of(source)), "h-medium"));
                 fromSource.forEach(candidate -> rows.add(createCheckBox(candidate)));
             }
         }

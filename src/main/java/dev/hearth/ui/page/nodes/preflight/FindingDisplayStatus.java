@@ -2,13 +2,13 @@
 package dev.hearth.ui.page.nodes.preflight;
 
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.ui.fx.Icon;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Locale;
 import javafx.scene.control.Labeled;
 
 /**
@@ -56,7 +56,7 @@ enum FindingDisplayStatus {
     }
 
     String text(Texts texts) {
-        return texts.get("finding." + name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return texts.get("finding." + EnumIds.of(this));
     }
 
     /** Sets the label's icon and colour, replacing those of any previous status. */

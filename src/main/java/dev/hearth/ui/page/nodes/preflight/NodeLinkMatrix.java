@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.preflight;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.NodeLink;
 import dev.hearth.ui.control.Labels;
@@ -63,7 +64,7 @@ public final class NodeLinkMatrix extends VBox {
         }
 
         String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
 
         static Quality of(NodeLink link) {

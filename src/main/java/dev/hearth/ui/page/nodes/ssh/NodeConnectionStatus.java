@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.ssh;
 
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -32,7 +32,7 @@ public record NodeConnectionStatus(State state, Optional<Problem> problem) {
 
         /** Returns the ID used in text keys: {@code connection.<id>}. */
         public String id() {
-            return name().toLowerCase(Locale.ROOT);
+            return EnumIds.of(this);
         }
     }
 }
