@@ -73,11 +73,10 @@ public final class WildcardResolutionCheck {
     private Problem diagnose(String host, List<Ipv4> found) throws InterruptedException {
         Problem unresolved = problem(ProblemCode.DNS_NAME_UNRESOLVED)
                 .withArg("host", host)
-                .withArg(
-                        "found",
-                        found.isEmpty()
-                                ? "-"
-                                : found.stream().map(Ipv4::toString).collect(Collectors.joining(", ")));
+                .withArg("found", found.stream().map(Ipv4::toString).collect(Collectors.joining(", ")));
+        if (found.isEmpty()) {
+            unresolved = unresolved.withArg("code", "no-address");
+        }
         // Some filters answer with 0.0.0.0 instead of dropping the address.
         boolean noAnswer = found.stream().allMatch(Ipv4.of("0.0.0.0")::equals);
         try {
