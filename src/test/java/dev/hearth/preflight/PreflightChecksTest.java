@@ -289,9 +289,9 @@ class PreflightChecksTest {
             value = {
                 "REFUSED|os.swap=0|",
                 "OPEN|os.swap=0|",
-                "SILENT|os.swap=0|192.168.5.11:6443, 192.168.5.12:6443, 192.168.5.13:6443",
-                "SILENT|net.firewall=ufw|192.168.5.11:6443, 192.168.5.13:6443",
-                "SILENT|net.byhand=inet filter input input|192.168.5.11:6443, 192.168.5.13:6443",
+                "NO_RESPONSE|os.swap=0|192.168.5.11:6443, 192.168.5.12:6443, 192.168.5.13:6443",
+                "NO_RESPONSE|net.firewall=ufw|192.168.5.11:6443, 192.168.5.13:6443",
+                "NO_RESPONSE|net.byhand=inet filter input input|192.168.5.11:6443, 192.168.5.13:6443",
             })
     void requiresDirectAccessFromWorkstationToApiPort(
             TcpProbeResult.State state, String secondNodeLine, @Nullable String found) throws Exception {
