@@ -79,7 +79,7 @@ final class CommandDispatcher {
                 command.run(plans, runner, terminal, useCases.upgradeCluster(), useCases.checkRecoveryKit());
             case FailoverTestCommand command -> command.run(plans, runner, terminal, useCases.testFailover());
             case ReplicasCommand command -> command.run(plans, terminal, useCases.increaseReplicas(), adapters.clock());
-            case KitCheckCommand command -> command.run(plans, runner, useCases.checkRecoveryKit());
+            case RecoveryKitCheckCommand command -> command.run(plans, runner, useCases.checkRecoveryKit());
             case SnapshotListCommand command ->
                 command.run(plans, terminal, useCases.manageSnapshots(), adapters.clock());
             case SnapshotTakeCommand command -> command.run(plans, runner, useCases.manageSnapshots());

@@ -8,6 +8,6 @@ import picocli.CommandLine.Command;
         name = "kit",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = KitCheckCommand.class,
+        subcommands = RecoveryKitCheckCommand.class,
         description = "Work with recovery kits.")
 final class RecoveryKitCommand {}

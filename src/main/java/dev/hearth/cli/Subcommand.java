@@ -14,7 +14,7 @@ abstract sealed class Subcommand implements Callable<Integer>
                 ExampleAppCommand,
                 ExportCommand,
                 FailoverTestCommand,
-                KitCheckCommand,
+                RecoveryKitCheckCommand,
                 PlanCommand,
                 PracticeCommand,
                 RemoveNodeCommand,

@@ -25,7 +25,7 @@ public final class PlanLabels {
 
     private final String failedKey;
 
-    /** Creates labels for a run, in which a step without events is waiting. */
+    /** Creates labels for a run. Steps that have no events yet are labeled "Waiting". */
     public PlanLabels(Texts texts) {
         this(texts, "status.waiting", "status.failed");
     }

@@ -64,8 +64,8 @@ final class PageProblemsMenuButton extends MenuButton {
     }
 
     /**
-     * Labels an item with the problem's title, or with what was found if the title is ambiguous. All empty fields, for
-     * example, have the same title.
+     * Labels a menu item with the problem's title, or with its description if several problems share that title, as all
+     * empty input fields do.
      */
     private MenuItem item(Problem problem, ProblemText text, List<ProblemText> all) {
         boolean titleIsDistinct = problem.code() != ProblemCode.FIELD_EMPTY

@@ -49,7 +49,7 @@ final class StepperView extends VBox {
         });
     }
 
-    /** Returns the page's summary, or what it takes to get there. */
+    /** Returns the page's summary if the user has reached the page, and otherwise the condition for opening it. */
     private String note(PageId id) {
         if (model.isReached(id)) {
             return model.isApplicable(id) ? model.page(id).summary().getValue() : "";

@@ -63,7 +63,7 @@ public final class CertificatesPage implements WizardPage {
 
     @Override
     public void focus(FieldPath field) {
-        if (field.path().equals(DnsProblemFields.CREDENTIAL_TEST)) {
+        if (field.path().equals(DnsProblemFieldMapper.CREDENTIAL_TEST)) {
             credentialTest.focusFirst();
         } else if (!names.focus(field) && !services.focus(field)) {
             focusFirst();

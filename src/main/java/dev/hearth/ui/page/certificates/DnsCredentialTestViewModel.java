@@ -166,7 +166,7 @@ public final class DnsCredentialTestViewModel {
 
     private Problem attachToField(Problem problem) {
         return problem.downgradeIfTransient()
-                .withField(FieldPath.of(DnsProblemFields.fieldFor(
+                .withField(FieldPath.of(DnsProblemFieldMapper.fieldFor(
                         problem.code(),
                         DnsProviderOption.of(context.draft().get().platform().certificates()))));
     }

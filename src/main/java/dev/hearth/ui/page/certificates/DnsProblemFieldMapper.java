@@ -4,10 +4,10 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.problem.ProblemCode;
 
 /** Maps a failure of the DNS credential test to the field in which the user can correct it. */
-final class DnsProblemFields {
+final class DnsProblemFieldMapper {
     static final String CREDENTIAL_TEST = "dns-test";
 
-    private DnsProblemFields() {}
+    private DnsProblemFieldMapper() {}
 
     static String fieldFor(ProblemCode code, DnsProviderOption provider) {
         return switch (code) {

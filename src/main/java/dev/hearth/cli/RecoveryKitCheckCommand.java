@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         exitCodeOnExecutionException = ExitCodes.FINDINGS,
         description =
                 "Check whether a recovery kit can restore the cluster. Exit code 0: yes, 1: no, 2: the kit is out of date, 3: could not be checked.")
-final class KitCheckCommand extends Subcommand {
+final class RecoveryKitCheckCommand extends Subcommand {
     /** Problems that describe the recovery kit itself. Any other failure means that the kit could not be checked. */
     private static final Set<ProblemCode> KIT_RESULT_CODES = EnumSet.of(
             ProblemCode.KIT_MISSING,
