@@ -256,7 +256,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
                 run("upgrade", plan, "--k3s-version", "v" + next.next() + ".0+k3s1", "--ignore-compatibility"),
                 this::output);
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan, "--k3s-version", target), this::output);
-        assertTrue(err.toString().contains("lists: batch/v1beta1 cronjobs."), this::output);
+        assertTrue(err.toString().contains("requests to: batch/v1beta1 cronjobs."), this::output);
         assertEquals(
                 ExitCodes.CHANGES,
                 run("upgrade", plan, "--k3s-version", target, "--ignore-compatibility", "--dry-run"),

@@ -301,9 +301,12 @@ class SimulatedBuildIT {
                     && api.nodes().stream().filter(KubernetesNode::isReady).count() == 4);
         }
         assertEquals(RunEvent.Outcome.READY, apply(withSpare()), this::describeFailures);
+        // The CoreDNS steps were skipped while node1 was offline, so they add the new server's replica now.
         assertTrue(
                 appliedSteps().stream()
-                        .allMatch(step -> step.startsWith("node1/join") || VERIFICATION_STEPS.contains(step)),
+                        .allMatch(step -> step.startsWith("node1/join")
+                                || step.endsWith("-coredns")
+                                || VERIFICATION_STEPS.contains(step)),
                 () -> appliedSteps().toString());
     }
 

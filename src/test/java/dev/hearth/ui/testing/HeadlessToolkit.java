@@ -42,10 +42,21 @@ public final class HeadlessToolkit implements BeforeAllCallback, AfterEachCallba
         public void publish(LogRecord logRecord) {
             // Ignore the warning about running JavaFX from the class path. Tests do that, but the application does not.
             boolean relevant = !logRecord.getMessage().startsWith("Unsupported JavaFX configuration")
-                    && !IGNORED_WARNINGS.matcher(logRecord.getMessage()).find();
+                    && !IGNORED_WARNINGS.matcher(logRecord.getMessage()).find()
+                    && !isResettingStyles();
             if (relevant && logRecord.getLevel().intValue() >= Level.WARNING.intValue()) {
                 messages.add(logRecord.getLoggerName() + ": " + logRecord.getMessage());
             }
+        }
+
+        /**
+         * When a styled control is attached to a scene again, JavaFX resets its text's styles before it has restyled
+         * the ancestors that define the theme's colours. The next CSS pass resolves them, or warns if it cannot.
+         */
+        private static boolean isResettingStyles() {
+            return StackWalker.getInstance()
+                    .walk(frames ->
+                            frames.anyMatch(frame -> frame.getMethodName().equals("resetToInitialValues")));
         }
 
         List<String> drain() {
