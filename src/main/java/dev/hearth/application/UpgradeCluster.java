@@ -57,7 +57,7 @@ public class UpgradeCluster {
      *
      * @param k3sVersion the release to install instead of the newest one, such as an intermediate minor version
      * @param skipComponents whether the new component versions are only recorded, for a later repair to install
-     * @param ignoreCompatibility whether to go on despite unsupported components or removed APIs that are in use
+     * @param ignoreCompatibility whether to continue despite unsupported components or removed APIs that are in use
      */
     public record Options(Optional<K3sVersion> k3sVersion, boolean skipComponents, boolean ignoreCompatibility) {
         public static final Options DEFAULT = new Options(Optional.empty(), false, false);

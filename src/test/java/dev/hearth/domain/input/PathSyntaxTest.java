@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PathSyntaxTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '#', textBlock = """
-            WINDOWS ; "C:\\Users\\Jörg M\\id"     ; C:\\Users\\Jörg M\\id
+            WINDOWS ; "C:\\Users\\Büro A\\id"     ; C:\\Users\\Büro A\\id
             WINDOWS ; \u202aC:\\keys\\id          ; C:\\keys\\id
             WINDOWS ; \\\\?\\C:\\keys\\id         ; C:\\keys\\id
             WINDOWS ; \\\\nas\\share\\id          ; \\\\nas\\share\\id
