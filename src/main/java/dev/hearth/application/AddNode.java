@@ -8,7 +8,7 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.Preflight;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.health.JoinPreflight;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,11 +60,11 @@ public class AddNode {
      * @see AddNodeImpact
      */
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-        DnsGitAndRecoveryPorts services = ports.externalServices(spec);
+        OffClusterServices services = ports.offClusterServices(spec);
         PlatformSpec platform = spec.platform();
-        DnsGitAndRecoveryPorts checkedServices = platform == null
+        OffClusterServices checkedServices = platform == null
                 ? services
-                : new DnsGitAndRecoveryPorts(
+                : new OffClusterServices(
                         services.dnsTests(),
                         FailFastGitRemoteFactory.wrapIfUnreadable(
                                 services.git(),

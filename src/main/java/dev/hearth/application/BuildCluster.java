@@ -11,7 +11,7 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.port.DownloadEstimate;
 import dev.hearth.provision.BootstrapPlanFactory;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.estimate.DownloadEstimator;
 import java.util.List;
@@ -27,10 +27,10 @@ public class BuildCluster {
 
     /** Loads the releases and creates the plan. Changes nothing. */
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return plan(spec, ports.externalServices(spec));
+        return plan(spec, ports.offClusterServices(spec));
     }
 
-    PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services) throws ProblemException, InterruptedException {
+    PreparedPlan plan(ClusterSpec spec, OffClusterServices services) throws ProblemException, InterruptedException {
         return plan(spec, services, ports.forSteps(spec));
     }
 
@@ -40,11 +40,11 @@ public class BuildCluster {
         StepPorts stepPorts = ports.forSteps(spec);
         return plan(
                 spec,
-                ports.externalServices(spec),
+                ports.offClusterServices(spec),
                 stepPorts.withHosts(new FailFastRemoteHosts(stepPorts.hosts(), unreachable)));
     }
 
-    private PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services, StepPorts stepPorts)
+    private PreparedPlan plan(ClusterSpec spec, OffClusterServices services, StepPorts stepPorts)
             throws ProblemException, InterruptedException {
         Releases releases = ports.releasesForBuild(spec);
         return ports.prepareInstall(

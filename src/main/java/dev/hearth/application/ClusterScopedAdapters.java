@@ -20,7 +20,7 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.SnapshotFileStore;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.cluster.K3sTokens;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.LocalKubeconfig;
@@ -73,9 +73,9 @@ public final class ClusterScopedAdapters {
      * Returns the DNS credential tester, Git access and recovery storage that steps use. An existing deploy key is
      * looked up in the cluster that the given spec describes, not the one in the stored plan.
      */
-    DnsGitAndRecoveryPorts externalServices(ClusterSpec spec) throws ProblemException {
+    OffClusterServices offClusterServices(ClusterSpec spec) throws ProblemException {
         FindDeployKey deployKeys = new FindDeployKey(this, adapters.clusters());
-        return new DnsGitAndRecoveryPorts(
+        return new OffClusterServices(
                 adapters.dnsCredentialTests(),
                 adapters.git((target, folder) -> deployKeys.inCluster(target, spec)),
                 recoveryStorage(spec));

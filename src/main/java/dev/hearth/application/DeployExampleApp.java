@@ -54,6 +54,6 @@ public class DeployExampleApp {
                 spec,
                 Objects.requireNonNull(spec.platform()),
                 ports.forVerifiedCluster(spec),
-                ports.externalServices(spec));
+                ports.offClusterServices(spec));
     }
 }

@@ -47,6 +47,6 @@ public class ExportScript {
         String header = ScriptHeader.render(
                 spec, releases, HearthVersion.current(), LocalDate.ofInstant(ports.now(), ZoneId.systemDefault()));
         return BootstrapPlanFactory.exportScript(
-                spec, releases, ports.forSteps(spec), ports.externalServices(spec), header, descriptions);
+                spec, releases, ports.forSteps(spec), ports.offClusterServices(spec), header, descriptions);
     }
 }

@@ -26,7 +26,7 @@ public class IncreaseReplicas {
      */
     public List<ReplicaIncrease> suggest(ClusterSpec spec) throws ProblemException, InterruptedException {
         Set<String> declined = declined(spec).readAll();
-        return ReplicaAdvisor.findSuggestions(spec, ports.externalServices(spec)).stream()
+        return ReplicaAdvisor.findSuggestions(spec, ports.offClusterServices(spec)).stream()
                 .filter(increase -> !declined.contains(increase.target().id()))
                 .toList();
     }
@@ -39,7 +39,7 @@ public class IncreaseReplicas {
      */
     public Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target target)
             throws ProblemException, InterruptedException {
-        return ReplicaAdvisor.push(spec, target, ports.externalServices(spec));
+        return ReplicaAdvisor.push(spec, target, ports.offClusterServices(spec));
     }
 
     /** Stops suggesting this increase for the cluster. */

@@ -7,7 +7,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.provision.BootstrapPlanFactory;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 
 /** Corrects drift in an existing cluster and creates missing resources. Changes nothing if no cluster exists. */
@@ -19,10 +19,10 @@ public class RepairCluster {
     }
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return plan(spec, ports.externalServices(spec));
+        return plan(spec, ports.offClusterServices(spec));
     }
 
-    PreparedPlan plan(ClusterSpec spec, DnsGitAndRecoveryPorts services) throws ProblemException, InterruptedException {
+    PreparedPlan plan(ClusterSpec spec, OffClusterServices services) throws ProblemException, InterruptedException {
         StepPorts stepPorts = ports.forVerifiedCluster(spec);
         Releases releases = ports.releases(spec);
         return ports.prepareInstall(

@@ -74,7 +74,7 @@ public class RestoreSnapshotFile {
         }
         StepPorts stepPorts = ports.forSteps(spec);
         List<Step> build =
-                BootstrapPlanFactory.controlPlaneSteps(spec, releases, stepPorts, ports.externalServices(spec));
+                BootstrapPlanFactory.controlPlaneSteps(spec, releases, stepPorts, ports.offClusterServices(spec));
         return ports.prepareInstall(
                 spec,
                 releases,

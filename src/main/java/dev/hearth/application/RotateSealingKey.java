@@ -7,7 +7,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import java.util.Optional;
 
 /** Repairs a cluster, adds a new Sealed Secrets key and writes that key to the recovery kit. */
@@ -25,11 +25,11 @@ public class RotateSealingKey {
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         PreconditionGuard.requireNone(findBlocker(spec));
-        DnsGitAndRecoveryPorts services = ports.externalServices(spec);
+        OffClusterServices services = ports.offClusterServices(spec);
         return new RepairCluster(ports)
                 .plan(
                         spec,
-                        new DnsGitAndRecoveryPorts(
+                        new OffClusterServices(
                                 services.dnsTests(),
                                 services.git(),
                                 services.recoveryStorage().withNewKey()))

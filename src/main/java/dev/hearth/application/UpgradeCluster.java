@@ -106,7 +106,7 @@ public class UpgradeCluster {
                 : upgrade.selectK3sTarget(runningK3sVersions(spec));
         Optional<Plan> repair = !options.skipComponents() && hasComponentUpgrades(spec)
                 ? Optional.of(BootstrapPlanFactory.repairPlan(
-                        spec, upgrade.newest().withK3s(k3s), stepPorts, ports.externalServices(spec)))
+                        spec, upgrade.newest().withK3s(k3s), stepPorts, ports.offClusterServices(spec)))
                 : Optional.empty();
         return empty.withPlan(UpgradePlanFactory.plan(
                 spec, new UpgradeTarget(k3s, upgrade, options.ignoreCompatibility()), repair, stepPorts));

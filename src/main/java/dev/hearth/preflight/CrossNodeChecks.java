@@ -7,8 +7,8 @@ import dev.hearth.domain.network.AddressRanges;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.DurationFormat;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.node.ClusterCaComparison;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.node.NodesByClusterCa;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Status;
 import java.time.Duration;
@@ -120,7 +120,7 @@ final class CrossNodeChecks {
                     version + k3s.cluster().map(name -> " (" + name + ")").orElse(""),
                     "-");
         }
-        NodesByClusterCa signers = new NodesByClusterCa();
+        ClusterCaComparison signers = new ClusterCaComparison();
         nodes.stream()
                 .filter(SurveyedNode::isServer)
                 .forEach(each -> signers.add(each.node().name(), each.facts().k3s()));

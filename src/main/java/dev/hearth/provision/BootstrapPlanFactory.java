@@ -18,7 +18,7 @@ import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.ImagePrePullSource;
 import dev.hearth.provision.component.InstallContext;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptLabels;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 public final class BootstrapPlanFactory {
     private BootstrapPlanFactory() {}
 
-    public static Plan plan(ClusterSpec spec, Releases releases, StepPorts basePorts, DnsGitAndRecoveryPorts services) {
+    public static Plan plan(ClusterSpec spec, Releases releases, StepPorts basePorts, OffClusterServices services) {
         return plan(Components.ALL, spec, releases, basePorts, services);
     }
 
@@ -52,7 +52,7 @@ public final class BootstrapPlanFactory {
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            DnsGitAndRecoveryPorts services) {
+            OffClusterServices services) {
         return Plan.of(
                 createSteps(components, spec, releases, basePorts, services, false), spec.order() == StepOrder.KEEP);
     }
@@ -62,7 +62,7 @@ public final class BootstrapPlanFactory {
      * instead of creating one.
      */
     public static Plan repairPlan(
-            ClusterSpec spec, Releases releases, StepPorts basePorts, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, Releases releases, StepPorts basePorts, OffClusterServices services) {
         Set<StepId> probeSteps = Stream.concat(
                         spec.nodes().stream().flatMap(node -> Stream.of(StepIds.connect(node), StepIds.facts(node))),
                         Stream.of(StepIds.DETECT_CLUSTER))
@@ -85,7 +85,7 @@ public final class BootstrapPlanFactory {
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            DnsGitAndRecoveryPorts services,
+            OffClusterServices services,
             String header,
             ScriptLabels labels)
             throws ProblemException, InterruptedException {
@@ -111,7 +111,7 @@ public final class BootstrapPlanFactory {
 
     /** Returns the steps that build k3s and kube-vip, without the other components. */
     public static List<Step> controlPlaneSteps(
-            ClusterSpec spec, Releases releases, StepPorts ports, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, Releases releases, StepPorts ports, OffClusterServices services) {
         List<Component> controlPlane = Components.ALL.planned(spec, releases).stream()
                 .filter(Component::isControlPlane)
                 .toList();
@@ -129,7 +129,7 @@ public final class BootstrapPlanFactory {
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
-            DnsGitAndRecoveryPorts services,
+            OffClusterServices services,
             boolean requireExisting) {
         List<Component> planned = components.planned(spec, releases);
         List<GitOpsApplication> applications = planned.stream()

@@ -36,7 +36,7 @@ import dev.hearth.port.GitRemote;
 import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.provision.argocd.PasswordFile;
 import dev.hearth.provision.component.Component;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
 import dev.hearth.provision.recovery.OpenedRecoveryKit;
@@ -181,7 +181,7 @@ class ComponentsIT {
     void sealsDashboardPasswordInGitAndSavesItLocallyAndInKit() throws Exception {
         apply(plan(Components.ALL, SimulatorFixtures.RELEASES));
 
-        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder);
+        OffClusterServices services = SimulatorFixtures.offClusterServices(homelab, folder);
         PlatformSpec platform = Objects.requireNonNull(spec.platform());
         Secret password = PasswordFile.ofTraefik(services.recoveryStorage().folder())
                 .read()
@@ -205,7 +205,7 @@ class ComponentsIT {
 
     @Test
     void installsNothingIfRepositoryIsReadOnly() throws Exception {
-        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder);
+        OffClusterServices services = SimulatorFixtures.offClusterServices(homelab, folder);
         GitRemoteFactory readOnly =
                 (target, clusterFolder) -> new ForwardingGitRemote(homelab.git().open(target, clusterFolder)) {
                     @Override
@@ -224,7 +224,7 @@ class ComponentsIT {
                                 spec,
                                 SimulatorFixtures.RELEASES,
                                 ports(),
-                                new DnsGitAndRecoveryPorts(services.dnsTests(), readOnly, services.recoveryStorage())),
+                                new OffClusterServices(services.dnsTests(), readOnly, services.recoveryStorage())),
                         RunEvent.Mode.APPLY,
                         new InMemoryJournal(),
                         entry -> events.add(entry.event()),
@@ -311,7 +311,7 @@ class ComponentsIT {
 
     private Plan plan(Components components, Releases releases) {
         return BootstrapPlanFactory.plan(
-                components, spec, releases, ports(), SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
+                components, spec, releases, ports(), SimulatorFixtures.offClusterServices(homelab, folder));
     }
 
     private void apply(Plan plan) throws Exception {

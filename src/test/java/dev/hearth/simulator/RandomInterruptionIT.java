@@ -156,7 +156,7 @@ class RandomInterruptionIT {
                     spec(),
                     SimulatorFixtures.RELEASES,
                     ports,
-                    SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, workFolder));
+                    SimulatorFixtures.offClusterServices(homelab, workFolder));
             return new Engine(homelab.clock(), RunLimits.defaults())
                     .start(
                             plan,

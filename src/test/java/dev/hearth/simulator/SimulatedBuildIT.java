@@ -431,10 +431,7 @@ class SimulatedBuildIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(draft),
-                SimulatorFixtures.RELEASES,
-                ports,
-                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
+                spec(draft), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.offClusterServices(homelab, folder));
         RunHandle run = new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, mode, new InMemoryJournal(), entry -> events.add(event(entry)), line -> {});
         return run.await();

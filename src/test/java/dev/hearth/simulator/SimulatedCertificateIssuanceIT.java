@@ -420,7 +420,7 @@ class SimulatedCertificateIssuanceIT {
                 spec(withRestoredKit()),
                 SimulatorFixtures.RELEASES,
                 ports(),
-                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, clusterFolder));
+                SimulatorFixtures.offClusterServices(homelab, clusterFolder));
         assertTrue(plan.info(plan.ordinal(PlatformStepIds.STAGING_CERTIFICATE).orElseThrow())
                 .edges()
                 .contains(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account")));
@@ -471,7 +471,7 @@ class SimulatedCertificateIssuanceIT {
                 spec(draft),
                 SimulatorFixtures.RELEASES,
                 ports(),
-                SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, clusterFolder));
+                SimulatorFixtures.offClusterServices(homelab, clusterFolder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, mode, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
                 .await();

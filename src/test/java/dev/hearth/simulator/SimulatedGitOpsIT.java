@@ -328,7 +328,7 @@ class SimulatedGitOpsIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(git), releases, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
+                spec(git), releases, ports, SimulatorFixtures.offClusterServices(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(plan, RunEvent.Mode.APPLY, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
                 .await();

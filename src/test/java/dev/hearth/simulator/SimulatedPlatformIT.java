@@ -300,7 +300,7 @@ class SimulatedPlatformIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         Plan plan = BootstrapPlanFactory.plan(
-                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
+                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.offClusterServices(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(
                         plan,

@@ -349,7 +349,7 @@ class SimulatedRepairIT {
                 homelab.kubeconfigs(),
                 folder.resolve("kubeconfig"));
         var plan = BootstrapPlanFactory.plan(
-                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.dnsGitAndRecoveryPorts(homelab, folder));
+                spec(), SimulatorFixtures.RELEASES, ports, SimulatorFixtures.offClusterServices(homelab, folder));
         return new Engine(homelab.clock(), RunLimits.defaults())
                 .start(
                         plan,

@@ -5,7 +5,7 @@ import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.preflight.DnsCredentialVerifier;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.support.VerificationCache;
@@ -40,8 +40,8 @@ public final class SimulatorFixtures {
     private SimulatorFixtures() {}
 
     /** Returns the simulated DNS credential test, Git host and recovery storage. */
-    public static DnsGitAndRecoveryPorts dnsGitAndRecoveryPorts(SimulatedHomelab homelab, Path folder) {
-        return new DnsGitAndRecoveryPorts(
+    public static OffClusterServices offClusterServices(SimulatedHomelab homelab, Path folder) {
+        return new OffClusterServices(
                 new DnsCredentialVerifier(
                         homelab.dns(), homelab.nameServers(), homelab.clock()::now, homelab.clock()::sleep),
                 homelab.git(),

@@ -35,7 +35,7 @@ final class PinnedHttpClientFactory extends JdkHttpClientFactory {
 
     @Override
     protected java.net.http.HttpClient.Builder createNewHttpClientBuilder() {
-        return new TrackingHttpClientBuilder(super.createNewHttpClientBuilder(), createdClients::add);
+        return new CallbackHttpClientBuilder(super.createNewHttpClientBuilder(), createdClients::add);
     }
 
     /**

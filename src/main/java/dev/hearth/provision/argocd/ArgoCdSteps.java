@@ -19,8 +19,8 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.port.GitRemote;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.component.InstallContext;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
 import dev.hearth.provision.context.GitOpsRepository;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.UpstreamManifests;
@@ -46,7 +46,7 @@ public final class ArgoCdSteps {
         ClusterSpec spec = context.spec();
         PlatformSpec platform = context.platform();
         StepPorts ports = context.ports();
-        DnsGitAndRecoveryPorts services = context.services();
+        OffClusterServices services = context.services();
         PlannedGitRepository repository = new PlannedGitRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
         List<Step> steps =
@@ -95,7 +95,7 @@ public final class ArgoCdSteps {
 
     /** Returns the control-plane steps with a test of write access to the repository before anything is installed. */
     public static List<Step> withWriteAccessCheck(
-            List<Step> steps, ClusterSpec spec, PlatformSpec platform, DnsGitAndRecoveryPorts services) {
+            List<Step> steps, ClusterSpec spec, PlatformSpec platform, OffClusterServices services) {
         PlannedGitRepository repository = new PlannedGitRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
         return repository.isReadableByCluster() ? CheckGitWriteAccessStep.addTo(steps, repository, spec) : steps;
@@ -103,7 +103,7 @@ public final class ArgoCdSteps {
 
     /** Returns the repository through which plan changes reach the objects that Argo CD manages. */
     public static GitOpsRepository gitOpsRepository(
-            ClusterSpec spec, PlatformSpec platform, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, PlatformSpec platform, OffClusterServices services) {
         PlannedGitRepository repository = new PlannedGitRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
         return repository.isReadableByCluster()

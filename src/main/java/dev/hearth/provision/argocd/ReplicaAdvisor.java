@@ -7,7 +7,7 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class ReplicaAdvisor {
      * Returns the suggestions. There are none with fewer than three nodes. Without a repository, only Argo CD is
      * considered.
      */
-    public static List<ReplicaIncrease> findSuggestions(ClusterSpec spec, DnsGitAndRecoveryPorts services)
+    public static List<ReplicaIncrease> findSuggestions(ClusterSpec spec, OffClusterServices services)
             throws ProblemException, InterruptedException {
         List<ReplicaIncrease> suggestions = new ArrayList<>();
         Optional<PlannedGitRepository> repository = findRepository(spec, services);
@@ -47,7 +47,7 @@ public final class ReplicaAdvisor {
      * @return the commit, or empty if no file specifies two replicas any more
      * @throws ProblemException as {@link GitRemote}
      */
-    public static Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target kind, DnsGitAndRecoveryPorts services)
+    public static Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target kind, OffClusterServices services)
             throws ProblemException, InterruptedException {
         Optional<PlannedGitRepository> repository = findRepository(spec, services);
         if (repository.isEmpty()) {
@@ -78,7 +78,7 @@ public final class ReplicaAdvisor {
         };
     }
 
-    private static Optional<PlannedGitRepository> findRepository(ClusterSpec spec, DnsGitAndRecoveryPorts services) {
+    private static Optional<PlannedGitRepository> findRepository(ClusterSpec spec, OffClusterServices services) {
         PlatformSpec platform = spec.platform();
         return platform == null
                         || platform.git() instanceof GitTarget.None

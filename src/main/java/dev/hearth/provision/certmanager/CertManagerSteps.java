@@ -22,7 +22,7 @@ import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
@@ -59,7 +59,7 @@ final class CertManagerSteps {
             Releases releases,
             List<Edge> after,
             StepPorts ports,
-            DnsGitAndRecoveryPorts services) {
+            OffClusterServices services) {
         List<Step> steps = new ArrayList<>();
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).file("manifest"));
@@ -125,7 +125,7 @@ final class CertManagerSteps {
     }
 
     private static List<Step> acmeSteps(
-            ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports, OffClusterServices services) {
         StepInfo credential = info(
                 PlatformStepIds.DNS_CREDENTIAL,
                 Duration.ofMinutes(2),
@@ -189,11 +189,7 @@ final class CertManagerSteps {
     }
 
     private static Optional<Step> restoreStep(
-            ObjectRef issuer,
-            ClusterSpec spec,
-            PlatformSpec platform,
-            StepPorts ports,
-            DnsGitAndRecoveryPorts services) {
+            ObjectRef issuer, ClusterSpec spec, PlatformSpec platform, StepPorts ports, OffClusterServices services) {
         return Optional.ofNullable(platform.recovery().restore())
                 .map(kit -> new RestoreIssuerSecretsStep(
                         info(
@@ -210,7 +206,7 @@ final class CertManagerSteps {
     }
 
     private static List<Step> privateCaSteps(
-            ClusterSpec spec, PlatformSpec platform, StepPorts ports, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, PlatformSpec platform, StepPorts ports, OffClusterServices services) {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(PlatformStepIds.CERT_MANAGER_WEBHOOK, "webhook")));
         Optional<Step> restoreStep = restoreStep(PrivateCaManifests.ISSUER, spec, platform, ports, services);
         restoreStep.ifPresent(step -> edges.add(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account")));

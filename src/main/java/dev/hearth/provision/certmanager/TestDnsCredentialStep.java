@@ -23,7 +23,7 @@ import dev.hearth.port.DnsCredentialTester.Request;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.SecretStore;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.PlatformStepIds;
@@ -55,7 +55,7 @@ final class TestDnsCredentialStep implements Step {
             CertificateSource.Acme acme,
             ClusterSpec spec,
             StepPorts ports,
-            DnsGitAndRecoveryPorts services) {
+            OffClusterServices services) {
         this.domain = domain;
         this.acme = acme;
         this.dnsTests = services.dnsTests();

@@ -7,8 +7,8 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
+import dev.hearth.node.ClusterCaComparison;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.node.NodesByClusterCa;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.support.Parallel;
@@ -47,7 +47,7 @@ public final class ClusterIdentityCheck {
         if (localCa.isEmpty() || localCa.equals(k3s.caFingerprint())) {
             return Optional.empty();
         }
-        NodesByClusterCa cas = collectCas(spec, node, k3s, ports);
+        ClusterCaComparison cas = collectCas(spec, node, k3s, ports);
         boolean isOutlier = cas.count(localCa.get()) > 0
                 && cas.count(localCa.get()) >= cas.count(k3s.caFingerprint().get());
         return Optional.of(
@@ -71,7 +71,7 @@ public final class ClusterIdentityCheck {
      * @return SERVER_BEGAN_ANEW, NODE_FOREIGN_K3S or SERVERS_DIVIDED
      */
     public static Optional<Problem> checkServers(ClusterSpec spec, List<NodeSpec> servers, StepContext context) {
-        NodesByClusterCa cas = new NodesByClusterCa();
+        ClusterCaComparison cas = new ClusterCaComparison();
         servers.forEach(server -> cas.add(
                 server.name(), context.require(OutputKeys.facts(server.name())).k3s()));
         if (cas.isUnanimous()) {
@@ -94,7 +94,7 @@ public final class ClusterIdentityCheck {
      * Returns the problem for a node whose CA differs from the cluster's. Only the first server is configured to
      * initialize a cluster, so only that server can have created a new one after losing its data.
      */
-    private static Problem outlierProblem(ClusterSpec spec, NodeSpec node, NodesByClusterCa cas) {
+    private static Problem outlierProblem(ClusterSpec spec, NodeSpec node, ClusterCaComparison cas) {
         return Problem.blocking(
                 node.equals(spec.firstServer()) ? ProblemCode.SERVER_BEGAN_ANEW : ProblemCode.NODE_FOREIGN_K3S,
                 Map.of("node", node.name(), "found", cas.toString()));
@@ -104,7 +104,7 @@ public final class ClusterIdentityCheck {
      * Collects the CAs of this node and of the reachable servers, so that the node's CA can be compared with that of
      * the majority.
      */
-    private static NodesByClusterCa collectCas(
+    private static ClusterCaComparison collectCas(
             ClusterSpec spec, NodeSpec node, NodeFacts.ExistingK3s k3s, StepPorts ports)
             throws ProblemException, InterruptedException {
         List<NodeSpec> others =
@@ -117,7 +117,7 @@ public final class ClusterIdentityCheck {
                 return Optional.<NodeFacts>empty();
             }
         });
-        NodesByClusterCa cas = new NodesByClusterCa().add(node.name(), k3s);
+        ClusterCaComparison cas = new ClusterCaComparison().add(node.name(), k3s);
         found.stream().flatMap(Optional::stream).forEach(facts -> cas.add(facts.node(), facts.k3s()));
         return cas;
     }

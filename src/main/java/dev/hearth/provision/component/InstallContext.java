@@ -6,7 +6,7 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +22,7 @@ public record InstallContext(
         ClusterSpec spec,
         Releases releases,
         StepPorts ports,
-        DnsGitAndRecoveryPorts services,
+        OffClusterServices services,
         List<Edge> after,
         List<Step> earlierSteps,
         List<GitOpsApplication> applications) {

@@ -7,7 +7,7 @@ import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.provision.argocd.PlannedGitRepository;
 import dev.hearth.provision.cluster.AccessClusterStep;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.ControlPlaneSteps;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ public final class ExampleAppPlanFactory {
     private final ExampleAppTarget target;
 
     public ExampleAppPlanFactory(
-            ClusterSpec spec, PlatformSpec platform, StepPorts ports, DnsGitAndRecoveryPorts services) {
+            ClusterSpec spec, PlatformSpec platform, StepPorts ports, OffClusterServices services) {
         this.target = new ExampleAppTarget(
                 spec,
                 platform,

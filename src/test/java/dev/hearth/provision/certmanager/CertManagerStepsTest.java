@@ -19,7 +19,7 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.GitManifestSource;
@@ -132,7 +132,7 @@ class CertManagerStepsTest {
                 new RecoveryKitSpec("kit.age", null, null),
                 List.of(),
                 false);
-        DnsGitAndRecoveryPorts services = SimulatorFixtures.dnsGitAndRecoveryPorts(cluster.homelab(), folder);
+        OffClusterServices services = SimulatorFixtures.offClusterServices(cluster.homelab(), folder);
         ClusterSpec spec = ClusterSpecs.servers(1);
         return CertManagerSteps.steps(spec, platform, SimulatorFixtures.RELEASES, List.of(), ports, services).stream()
                 .filter(step -> step.info().id().equals(id))

@@ -28,7 +28,7 @@ import dev.hearth.engine.state.RunLimits;
 import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsCredentialTester;
 import dev.hearth.preflight.DnsCredentialVerifier;
-import dev.hearth.provision.context.DnsGitAndRecoveryPorts;
+import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.step.DelegatingStep;
@@ -225,7 +225,7 @@ class TestDnsCredentialStepTest {
             requests.add(request);
             return real.test(request, watcher);
         };
-        DnsGitAndRecoveryPorts services = new DnsGitAndRecoveryPorts(
+        OffClusterServices services = new OffClusterServices(
                 recording,
                 homelab.git(),
                 new RecoveryStorage(

@@ -4,8 +4,8 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.EscapeKeyHandler;
-import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
@@ -46,7 +46,7 @@ public final class CertificatesPage implements WizardPage {
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
 
-        view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
+        view = ScrollablePage.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
         EscapeKeyHandler.install(view, model.credentialTest()::stop);
     }
 

@@ -7,8 +7,8 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.IconText;
-import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -58,7 +58,7 @@ public final class GitPage implements WizardPage {
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        view = new DialogOverlay(PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH)));
+        view = new DialogOverlay(ScrollablePage.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH)));
         HostKeyDialog.install(view, model.connectionTest().hostKeyCheck().promptProperty(), texts);
         EscapeKeyHandler.install(view, model.connectionTest()::stop);
     }

@@ -9,8 +9,8 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.ChoiceRow;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.fx.Icon;
@@ -98,7 +98,7 @@ public final class NetworkPage implements WizardPage {
         right.setPrefWidth(576);
         HBox.setHgrow(right, Priority.ALWAYS);
         ResponsiveColumns columns = new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH);
-        view = PageScrollPanes.wrap(columns);
+        view = ScrollablePage.wrap(columns);
         view.setId("network-scroll");
         // The map fills the visible height, however long the form is.
         Insets padding = columns.getPadding();

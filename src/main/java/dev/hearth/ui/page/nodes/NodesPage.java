@@ -9,7 +9,7 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Icon;
@@ -105,7 +105,7 @@ public final class NodesPage implements WizardPage {
         VBox right = new VBox(16, editor, sshDefaults);
         right.setPrefWidth(376);
         right.setMinWidth(360);
-        DialogOverlay page = new DialogOverlay(PageScrollPanes.wrap(new HBox(16, left, right)));
+        DialogOverlay page = new DialogOverlay(ScrollablePage.wrap(new HBox(16, left, right)));
         model.hostPicker().openProperty().addListener((observable, oldValue, newValue) -> {
             if (newValue) {
                 page.show(HostPickerDialog.of(model.hostPicker(), texts));

@@ -8,9 +8,9 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.KeychainCheckBox;
 import dev.hearth.ui.control.Labels;
-import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.PathRow;
 import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -92,7 +92,7 @@ public final class RecoveryPage implements WizardPage {
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
+        view = ScrollablePage.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
     }
 
     @Override

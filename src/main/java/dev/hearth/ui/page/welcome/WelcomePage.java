@@ -14,9 +14,9 @@ import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.HealthIcon;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
-import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
@@ -119,7 +119,7 @@ public final class WelcomePage implements WizardPage {
         HBox.setHgrow(column, Priority.ALWAYS);
         centred.setAlignment(Pos.TOP_CENTER);
         column.setPadding(new Insets(36, 16, 16, 16));
-        view = new DialogOverlay(PageScrollPanes.wrap(centred));
+        view = new DialogOverlay(ScrollablePage.wrap(centred));
         model.importSourceProperty()
                 .subscribe(
                         selected -> selected.ifPresentOrElse(source -> view.show(dialogs.apply(source)), view::hide));

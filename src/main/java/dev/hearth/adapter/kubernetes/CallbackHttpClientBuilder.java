@@ -12,7 +12,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /** Wraps the JDK's HTTP client builder to report each client that it builds, because fabric8 does not expose them. */
-record TrackingHttpClientBuilder(HttpClient.Builder delegate, Consumer<HttpClient> onBuild)
+record CallbackHttpClientBuilder(HttpClient.Builder delegate, Consumer<HttpClient> onBuild)
         implements HttpClient.Builder {
     @Override
     public HttpClient.Builder cookieHandler(CookieHandler handler) {

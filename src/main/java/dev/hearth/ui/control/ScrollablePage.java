@@ -6,8 +6,8 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Region;
 
 /** Wraps a page so that it scrolls if the window is too short and fills the window otherwise. */
-public final class PageScrollPanes {
-    private PageScrollPanes() {}
+public final class ScrollablePage {
+    private ScrollablePage() {}
 
     public static ScrollPane wrap(Region content) {
         content.setPadding(new Insets(16));

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
  * node can be trusted to have the right CA, because a first server that lost its data initializes a new cluster with a
  * new CA when it starts.
  */
-public final class NodesByClusterCa {
+public final class ClusterCaComparison {
     /** Node names by CA fingerprint. */
     private final Map<String, List<String>> nodesByCa = new LinkedHashMap<>();
 
-    public NodesByClusterCa add(String node, NodeFacts.ExistingK3s k3s) {
+    public ClusterCaComparison add(String node, NodeFacts.ExistingK3s k3s) {
         k3s.caFingerprint()
                 .ifPresent(caFingerprint -> nodesByCa
                         .computeIfAbsent(caFingerprint, key -> new ArrayList<>())

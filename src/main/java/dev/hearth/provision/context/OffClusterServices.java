@@ -10,5 +10,4 @@ import dev.hearth.port.GitRemoteFactory;
  *
  * @param recoveryStorage storage for everything that must outlive the cluster
  */
-public record DnsGitAndRecoveryPorts(
-        DnsCredentialTester dnsTests, GitRemoteFactory git, RecoveryStorage recoveryStorage) {}
+public record OffClusterServices(DnsCredentialTester dnsTests, GitRemoteFactory git, RecoveryStorage recoveryStorage) {}
