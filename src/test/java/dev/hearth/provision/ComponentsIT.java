@@ -136,7 +136,7 @@ class ComponentsIT {
     }
 
     @Test
-    void metalLbAndImagePullsDoNotWaitForCertificate() {
+    void laterComponentsAndImagePullsDoNotWaitForCertificate() {
         Set<StepId> waiting = new HashSet<>(Set.of(PlatformStepIds.CERTIFICATE));
         for (Step step : plan(Components.ALL, SimulatorFixtures.RELEASES).steps()) {
             if (step.info().edges().stream().anyMatch(edge -> waiting.contains(edge.dependency()))) {
@@ -145,6 +145,7 @@ class ComponentsIT {
         }
         assertTrue(waiting.contains(PlatformStepIds.HTTPS));
         assertFalse(waiting.contains(PlatformStepIds.ADDRESS_POOLS));
+        assertFalse(waiting.contains(PlatformStepIds.ARGO_CD_UI));
         assertTrue(waiting.stream().noneMatch(id -> id.value().endsWith("pull-images")));
     }
 
@@ -156,7 +157,7 @@ class ComponentsIT {
                 new Releases(SimulatorFixtures.RELEASES.k3s(), SimulatorFixtures.RELEASES.kubeVip(), entries);
         Plan plan = plan(withWhoami(), releases);
 
-        assertTrue(plan.ordinal(PlatformStepIds.HTTPS).orElseThrow()
+        assertTrue(plan.ordinal(PlatformStepIds.TRAEFIK_ADDRESS).orElseThrow()
                 < plan.ordinal(WhoamiComponent.INSTALL).orElseThrow());
         assertTrue(plan.ordinal(WhoamiComponent.INSTALL).orElseThrow()
                 < plan.ordinal(PlatformStepIds.ARGO_CD).orElseThrow());

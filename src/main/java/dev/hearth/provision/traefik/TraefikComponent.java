@@ -56,10 +56,13 @@ public final class TraefikComponent implements Component {
                 context.ports());
     }
 
+    /**
+     * The next component does not wait for the HTTPS check. The certificate takes minutes, and a CA may refuse to issue
+     * it for days.
+     */
     @Override
     public List<Edge> completionEdges(ClusterSpec spec) {
-        return InstallOrderEdges.toleratingCertificateFailure(
-                spec, PlatformStepIds.HTTPS, PlatformStepIds.TRAEFIK_ADDRESS, PlatformStepIds.ROUTES);
+        return InstallOrderEdges.after(PlatformStepIds.TRAEFIK_ADDRESS, PlatformStepIds.ROUTES);
     }
 
     @Override
