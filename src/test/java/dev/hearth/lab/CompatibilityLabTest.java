@@ -20,13 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
 class CompatibilityLabTest {
-    private static final String OLDEST_SUPPORTED_COMMIT = "df0b651f7bb1b6c9a632f8d68dca7be28e11d5e0";
 
     @Test
     void clusterBuiltByOldestVersionIsHealthyAndGetsOnlyIntendedChanges(@TempDir Path directory) throws IOException {
         Lab.requireOffline("its Git host");
         HearthCli current = FullPlatformFixture.prepare(directory, 3);
-        HearthCli oldest = current.atCommit(OLDEST_SUPPORTED_COMMIT);
+        HearthCli oldest = current.atCommit(HearthCli.OLDEST_RELEASE);
         oldest.run("apply").assertSuccess().report("build with the oldest version");
         FullPlatformFixture.assertWorking(oldest);
         oldest.kubectl().awaitPodsReady();

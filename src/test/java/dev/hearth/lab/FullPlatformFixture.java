@@ -47,14 +47,21 @@ final class FullPlatformFixture {
 
     /** Writes the plan with one more line in the offline lab's {@code certificates} section. */
     static void writePlan(HearthCli hearth, int servers, String certificateSetting) throws IOException {
+        if (Lab.isOffline()) {
+            writeWithRecoveryKit(hearth, servers, route53AndGit(certificateSetting));
+        } else {
+            writePrivateCaPlan(hearth, servers);
+        }
+    }
+
+    /** Writes a plan with a private CA and no Git repository. */
+    static void writePrivateCaPlan(HearthCli hearth, int servers) throws IOException {
+        writeWithRecoveryKit(hearth, servers, "certificates: {domain: " + DOMAIN + ", provider: private-ca}\n");
+    }
+
+    private static void writeWithRecoveryKit(HearthCli hearth, int servers, String sections) throws IOException {
         String recovery = "recovery: {file: " + hearth.directory().resolve("home.kit.age") + ", kept-at: a drawer}\n";
-        String privateCa = "certificates: {domain: " + DOMAIN + ", provider: private-ca}\n";
-        hearth.plan()
-                .write(
-                        servers,
-                        (Lab.isOffline() ? route53AndGit(certificateSetting) : privateCa)
-                                + recovery
-                                + PlanFile.releasesSection());
+        hearth.plan().write(servers, sections + recovery + PlanFile.releasesSection());
     }
 
     private static String route53AndGit(String certificateSetting) throws IOException {

@@ -15,6 +15,9 @@ import java.util.TreeMap;
 
 /** Runs Hearth as a user would: as a separate process on the lab's workstation, with its own XDG directories. */
 final class HearthCli {
+    /** The commit of the oldest supported release. */
+    static final String OLDEST_RELEASE = "df0b651f7bb1b6c9a632f8d68dca7be28e11d5e0";
+
     private static final Set<String> ACCEPTS_NEW_HOST_KEYS = Set.of("apply", "plan", "add-node", "repair", "adopt");
     private static final Set<String> WITHOUT_JSON = Set.of("export", "adopt", "seal");
     private static final Set<String> WITHOUT_SECRETS = Set.of("export", "seal");

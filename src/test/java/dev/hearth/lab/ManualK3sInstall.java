@@ -36,6 +36,13 @@ final class ManualK3sInstall {
         Lab.execute(List.of(SimulatedInternet.SOURCE.resolve("bare").toString(), String.valueOf(servers)));
     }
 
+    /** Installs all components, but no certificate or Git repository, and returns the seconds that this took. */
+    static double installAllComponents(int servers) {
+        long start = System.nanoTime();
+        Lab.execute(List.of(SimulatedInternet.SOURCE.resolve("bare").toString(), "--full", String.valueOf(servers)));
+        return Lab.secondsSince(start);
+    }
+
     /** Joins node3 using node2's configuration, and returns the seconds until it is a Ready, voting etcd member. */
     static double joinThirdServer(Path kubeconfig) throws IOException {
         Path config = Files.writeString(

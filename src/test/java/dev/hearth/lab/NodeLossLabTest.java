@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,12 +32,7 @@ class NodeLossLabTest {
     @DisabledIfSystemProperty(named = CLUSTER_FOLDER, matches = ".+")
     void clusterBuiltWithOverlapSurvivesLossOfAnyNode() throws Exception {
         HearthCli hearth = FullPlatformFixture.prepare(directory, 3);
-        String plan = Files.readString(hearth.plan().path());
-        Files.writeString(
-                hearth.plan().path(),
-                Lab.isOffline()
-                        ? plan.replace("advanced: {", "advanced: {order: overlap, ")
-                        : plan + "advanced: {order: overlap}\n");
+        hearth.plan().setOrder("overlap");
         applyAndMeasure("overlap", hearth);
     }
 

@@ -42,6 +42,16 @@ final class PlanFile {
         vipOctet = octet;
     }
 
+    /** Sets {@code advanced.order} in the plan that was written last. */
+    void setOrder(String order) throws IOException {
+        String plan = Files.readString(path);
+        Files.writeString(
+                path,
+                Lab.isOffline()
+                        ? plan.replace("advanced: {", "advanced: {order: " + order + ", ")
+                        : plan + "advanced: {order: " + order + "}\n");
+    }
+
     /** Writes a plan for k3s and kube-vip only. */
     void writeControlPlane(int servers) throws IOException {
         write(servers, "scope: control-plane\n" + releasesSection());
