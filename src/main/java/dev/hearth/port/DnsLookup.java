@@ -49,8 +49,8 @@ public interface DnsLookup {
     List<Ipv4> resolveAddresses(String name) throws InterruptedException;
 
     /**
-     * Returns a lookup that reaches the public DNS over HTTPS instead of port 53. It reports a public resolver in place
-     * of a zone's authoritative servers, so its answers may be cached.
+     * Returns a lookup that reaches the public DNS over HTTPS instead of port 53, or else through the workstation's
+     * resolver. It reports that resolver in place of a zone's authoritative servers, so its answers may be cached.
      */
     DnsLookup overHttps();
 

@@ -28,26 +28,41 @@ final class ChallengeCnameCheck {
     static void verify(DnsLookup lookup, String domain, @Nullable String planned)
             throws ProblemException, InterruptedException {
         String name = Dns01Options.challengeName(domain);
-        Optional<String> found = followChain(lookup, name);
+        Optional<String> found = followChain(lookup, name, null);
         if (planned != null) {
-            if (!found.equals(Optional.of(planned))) {
-                throw Problem.blocking(
-                                ProblemCode.DNS_CHALLENGE_CNAME_MISMATCH,
-                                Map.of("name", name, "found", found.orElse("-"), "required", planned))
-                        .asException();
-            }
-        } else if (found.isPresent() && !found.equals(followChain(lookup, UNUSED_LABEL + "." + domain))) {
+            requireTarget(name, found, planned);
+        } else if (found.isPresent() && !found.equals(followChain(lookup, UNUSED_LABEL + "." + domain, null))) {
             // A wildcard CNAME is harmless, because it stops matching once the TXT record exists.
             throw Problem.blocking(ProblemCode.DNS_CHALLENGE_CNAME, Map.of("name", name, "found", found.get()))
                     .asException();
         }
     }
 
-    /** Returns the end of the chain, which is where cert-manager creates the record. */
-    private static Optional<String> followChain(DnsLookup lookup, String name)
+    /** Throws unless the CNAME records lead to the target. The target itself is never queried. */
+    static void verifyReaches(DnsLookup lookup, String domain, String target)
+            throws ProblemException, InterruptedException {
+        String name = Dns01Options.challengeName(domain);
+        requireTarget(name, followChain(lookup, name, target), target);
+    }
+
+    private static void requireTarget(String name, Optional<String> found, String planned) throws ProblemException {
+        if (!found.equals(Optional.of(planned))) {
+            throw Problem.blocking(
+                            ProblemCode.DNS_CHALLENGE_CNAME_MISMATCH,
+                            Map.of("name", name, "found", found.orElse("-"), "required", planned))
+                    .asException();
+        }
+    }
+
+    /**
+     * Returns the end of the chain, which is where cert-manager creates the record.
+     *
+     * @param stopAt a name that counts as the end
+     */
+    private static Optional<String> followChain(DnsLookup lookup, String name, @Nullable String stopAt)
             throws ProblemException, InterruptedException {
         Optional<String> last = Optional.empty();
-        for (int i = 0; i < MAX_CHAIN_LENGTH; i++) {
+        for (int i = 0; i < MAX_CHAIN_LENGTH && !last.orElse(name).equals(stopAt); i++) {
             Optional<String> next = lookup.findCname(last.orElse(name));
             if (next.isEmpty()) {
                 break;

@@ -61,9 +61,10 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
 
     @Override
     public Result test(Request request, PropagationListener listener) throws ProblemException, InterruptedException {
+        DnsLookup lookup = request.dns01().dnsOverHttps() ? servers.overHttps() : servers;
         try (DnsApi api = apis.open(request.provider(), request.credential())) {
-            DnsZone zone = findZone(api, request);
-            List<NameServer> authoritative = checkPublicDns(request, zone);
+            DnsZone zone = findZone(api, lookup, request);
+            List<NameServer> authoritative = checkPublicDns(lookup, request, zone);
             int leftovers = removeLeftoverRecords(api, zone, request.recordName());
             String value = newTestValue(request.provider());
             Result result;
@@ -73,13 +74,14 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
                 if (request.dns01().dnsOverHttps()) {
                     sleeper.sleep(RESOLVER_DELAY);
                 }
-                List<ServerPropagation> observations = awaitPropagation(request, value, authoritative, start, listener);
+                List<ServerPropagation> observations =
+                        awaitPropagation(lookup, request, value, authoritative, start, listener);
                 result = new Result(
                         zone,
                         observations,
                         leftovers,
                         checkSplitHorizon(request, value).orElse(null),
-                        canUsePublicResolvers(request, zone));
+                        canUsePublicResolvers(lookup, request, zone));
             } catch (ProblemException | InterruptedException | RuntimeException e) {
                 // Throwing InterruptedException clears the interrupt flag, so the same interrupt does not abort the
                 // cleanup.
@@ -91,26 +93,24 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
         }
     }
 
-    private DnsLookup publicDns(Request request) {
-        return request.dns01().dnsOverHttps() ? servers.overHttps() : servers;
-    }
-
-    private DnsZone findZone(DnsApi api, Request request) throws ProblemException, InterruptedException {
+    private DnsZone findZone(DnsApi api, DnsLookup lookup, Request request)
+            throws ProblemException, InterruptedException {
         try {
             return api.findZone(request.managedName());
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.DNS_ZONE_MISSING
                     && request.dns01().challengeCname() == null) {
                 // The account may host only the zone to which the challenge is delegated.
-                throw findUnplannedCname(request).orElse(e);
+                throw findUnplannedCname(lookup, request).orElse(e);
             }
             throw e;
         }
     }
 
-    private Optional<ProblemException> findUnplannedCname(Request request) throws InterruptedException {
+    private static Optional<ProblemException> findUnplannedCname(DnsLookup lookup, Request request)
+            throws InterruptedException {
         try {
-            ChallengeCnameCheck.verify(publicDns(request), request.domain(), null);
+            ChallengeCnameCheck.verify(lookup, request.domain(), null);
             return Optional.empty();
         } catch (ProblemException e) {
             return Optional.of(e).filter(found -> found.problem().code() == ProblemCode.DNS_CHALLENGE_CNAME);
@@ -121,12 +121,20 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
      * Checks the delegation and the CAA records, and returns the servers on which the test record must appear. The
      * domain may be delegated out of the account's zone, in which case that zone is never queried.
      */
-    private List<NameServer> checkPublicDns(Request request, DnsZone zone)
+    private List<NameServer> checkPublicDns(DnsLookup lookup, Request request, DnsZone zone)
             throws ProblemException, InterruptedException {
-        DnsLookup lookup = publicDns(request);
         try {
-            List<NameServer> authoritative = AuthoritativeServers.find(lookup, request.managedName(), zone.name());
-            ChallengeCnameCheck.verify(lookup, request.domain(), request.dns01().challengeCname());
+            List<NameServer> authoritative;
+            if (request.provider() instanceof DnsProvider.AcmeDns account) {
+                // acme-dns responds with NXDOMAIN to every query for the account's name except TXT. A resolver may
+                // cache that for an hour and hide the test record, so no other query may name it.
+                authoritative = lookup.findAuthoritativeServers(zone.name());
+                ChallengeCnameCheck.verifyReaches(lookup, request.domain(), account.fullDomain());
+            } else {
+                authoritative = AuthoritativeServers.find(lookup, request.managedName(), zone.name());
+                ChallengeCnameCheck.verify(
+                        lookup, request.domain(), request.dns01().challengeCname());
+            }
             String authority = request.caaIdentifier();
             Optional<Problem> caaProblem = authority == null
                     ? Optional.empty()
@@ -138,7 +146,7 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.DNS_UNREACHABLE
                     && !request.dns01().dnsOverHttps()
-                    && resolvesOverHttps(zone)) {
+                    && resolvesRecursively(zone)) {
                 throw Problem.blocking(ProblemCode.DNS_PORT_BLOCKED, e.problem().args())
                         .withDetail(e.problem().detail())
                         .asException();
@@ -147,8 +155,12 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
         }
     }
 
-    private boolean resolvesOverHttps(DnsZone zone) throws InterruptedException {
-        return servers.overHttps().isPublicResolverReachable(zone.name());
+    private boolean resolvesRecursively(DnsZone zone) throws InterruptedException {
+        try {
+            return !servers.overHttps().findAuthoritativeServers(zone.name()).isEmpty();
+        } catch (ProblemException e) {
+            return false;
+        }
     }
 
     private static String newTestValue(DnsProvider provider) {
@@ -173,7 +185,12 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
     }
 
     private List<ServerPropagation> awaitPropagation(
-            Request request, String value, List<NameServer> authoritative, Instant start, PropagationListener listener)
+            DnsLookup lookup,
+            Request request,
+            String value,
+            List<NameServer> authoritative,
+            Instant start,
+            PropagationListener listener)
             throws ProblemException, InterruptedException {
         List<ServerPropagation> observations = new ArrayList<>(authoritative.stream()
                 .map(server -> new ServerPropagation(server, null))
@@ -184,9 +201,7 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
                 NameServer server = observations.get(i).server();
                 try {
                     if (!observations.get(i).isVisible()
-                            && publicDns(request)
-                                    .queryTxt(server, request.recordName())
-                                    .contains(value)) {
+                            && lookup.queryTxt(server, request.recordName()).contains(value)) {
                         observations.set(i, new ServerPropagation(server, Duration.between(start, clock.instant())));
                     }
                 } catch (ProblemException e) {
@@ -236,8 +251,9 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
      * Returns whether public resolvers can be used. Returns false for an unknown ACME server, because such a server may
      * issue certificates for names that exist only on the LAN.
      */
-    private boolean canUsePublicResolvers(Request request, DnsZone zone) throws InterruptedException {
-        return request.caaIdentifier() != null && publicDns(request).isPublicResolverReachable(zone.name());
+    private static boolean canUsePublicResolvers(DnsLookup lookup, Request request, DnsZone zone)
+            throws InterruptedException {
+        return request.caaIdentifier() != null && lookup.isPublicResolverReachable(zone.name());
     }
 
     private static void removeAfterFailure(Exception cause, DnsApi api, DnsZone zone, String name, String value) {

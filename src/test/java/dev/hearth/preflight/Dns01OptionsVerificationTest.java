@@ -12,14 +12,18 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +78,25 @@ class Dns01OptionsVerificationTest {
             }
         });
         assertTrue(values.getFirst().matches("[A-Za-z0-9_-]{43}"), values::toString);
+    }
+
+    /** acme-dns responds to all other queries with NXDOMAIN, which a resolver caches for the whole name. */
+    @Test
+    void queriesOnlyTxtRecordOfAcmeDnsAccount() throws Exception {
+        Set<String> queries = new HashSet<>();
+        DnsLookup recording = (DnsLookup) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DnsLookup.class}, (proxy, method, arguments) -> {
+                    if (List.of(arguments).contains(TARGET)) {
+                        queries.add(method.getName());
+                    }
+                    return method.invoke(homelab.nameServers(), arguments);
+                });
+        DnsProvider account = new DnsProvider.AcmeDns("https://auth.example", "user", TARGET);
+
+        new DnsCredentialVerifier(homelab.dns(), recording, homelab.clock()::now, homelab.clock()::sleep)
+                .test(request(account, DELEGATED, new Dns01Options(TARGET, false)), (servers, elapsed) -> {});
+
+        assertEquals(Set.of("queryTxt", "resolveTxt"), queries);
     }
 
     @Test

@@ -50,15 +50,20 @@ final class AcmeDnsApi implements DnsApi {
         if (response.isSuccessful() && response.body().has("txt")) {
             return;
         }
-        String detail = ("HTTP " + response.status() + " "
-                        + response.body().path("error").asText())
-                .strip();
-        // The server gives the same response for a wrong password, another account's subdomain and a blocked client.
-        throw (response.status() == 401
-                        ? Problem.blocking(ProblemCode.ACME_DNS_UNAUTHORIZED, Map.of("server", account.server()))
-                                .withDetail(detail)
-                        : provider.rejected(name, detail))
-                .asException();
+        throw toProblem(response).asException();
+    }
+
+    /**
+     * The server responds with "forbidden" to a wrong password, another account's subdomain and a blocked client alike.
+     * Any other response may come from a wrong URL or a reverse proxy, so it says nothing about the account.
+     */
+    private Problem toProblem(RestClient.JsonResponse response) {
+        String error = response.body().path("error").asText();
+        ProblemCode code = response.status() == 401 && error.equals("forbidden")
+                ? ProblemCode.ACME_DNS_UNAUTHORIZED
+                : ProblemCode.ACME_DNS_UPDATE_FAILED;
+        return Problem.blocking(code, Map.of("server", account.server()))
+                .withDetail(("HTTP " + response.status() + " " + error).strip());
     }
 
     @Override

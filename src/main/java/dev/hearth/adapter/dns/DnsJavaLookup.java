@@ -127,7 +127,7 @@ public final class DnsJavaLookup implements DnsLookup {
 
     @Override
     public DnsLookup overHttps() {
-        return new DnsOverHttpsLookup(httpsResolvers, this);
+        return new DnsOverHttpsLookup(httpsResolvers, this, resolvers);
     }
 
     @Override

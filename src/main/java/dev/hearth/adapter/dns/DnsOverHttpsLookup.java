@@ -26,12 +26,19 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Queries the public DNS through resolvers that support DNS over HTTPS (RFC 8484). The first that responds is used. */
+/**
+ * Queries the public DNS through resolvers that support DNS over HTTPS (RFC 8484). The first that responds is used. A
+ * network that blocks port 53 often blocks those resolvers too, so the workstation's own resolvers are the fallback, as
+ * the cluster's DNS is for cert-manager.
+ */
 final class DnsOverHttpsLookup implements DnsLookup {
     private static final String MEDIA_TYPE = "application/dns-message";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private final List<URI> resolvers;
     private final DnsLookup local;
+    private final SystemResolvers fallback;
+    /** Set once the fallback was needed, so that later queries do not wait for the same timeouts. */
+    private volatile boolean usesFallback;
 
     /**
      * Creates a lookup.
@@ -39,7 +46,8 @@ final class DnsOverHttpsLookup implements DnsLookup {
      * @param resolvers URLs whose host is an IPv4 address
      * @param local answers the queries that are meant for the workstation's own resolver
      */
-    DnsOverHttpsLookup(List<URI> resolvers, DnsLookup local) {
+    DnsOverHttpsLookup(List<URI> resolvers, DnsLookup local, SystemResolvers fallback) {
+        this.fallback = fallback;
         this.resolvers = List.copyOf(resolvers);
         this.local = local;
     }
@@ -59,8 +67,8 @@ final class DnsOverHttpsLookup implements DnsLookup {
             throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", parent))
                     .asException();
         }
-        return List.of(
-                new NameServer("DNS over HTTPS", Ipv4.of(resolvers.getFirst().getHost())));
+        Ipv4 address = Ipv4.of(resolvers.getFirst().getHost());
+        return List.of(new NameServer(usesFallback ? "local resolver" : "DNS over HTTPS", address));
     }
 
     @Override
@@ -95,7 +103,8 @@ final class DnsOverHttpsLookup implements DnsLookup {
     @Override
     public boolean isPublicResolverReachable(String zone) throws InterruptedException {
         try {
-            return query(DnsClient.parseName(zone), Type.SOA).getRcode() == Rcode.NOERROR;
+            return !usesFallback
+                    && queryOverHttps(DnsClient.parseName(zone), Type.SOA).getRcode() == Rcode.NOERROR;
         } catch (ProblemException e) {
             return false;
         }
@@ -117,6 +126,20 @@ final class DnsOverHttpsLookup implements DnsLookup {
     }
 
     private Message query(Name name, int type) throws ProblemException, InterruptedException {
+        Optional<Message> answer = usesFallback ? fallback.query(name, type) : Optional.empty();
+        if (answer.isPresent()) {
+            return answer.get();
+        }
+        try {
+            return queryOverHttps(name, type);
+        } catch (ProblemException e) {
+            Message response = fallback.query(name, type).orElseThrow(() -> e);
+            usesFallback = true;
+            return response;
+        }
+    }
+
+    private Message queryOverHttps(Name name, int type) throws ProblemException, InterruptedException {
         String failure = "";
         for (URI resolver : resolvers) {
             try {

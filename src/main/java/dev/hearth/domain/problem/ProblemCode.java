@@ -456,6 +456,8 @@ public enum ProblemCode {
     DNS_TSIG_REFUSED,
     /** Arguments: {@code server} (the URL of the acme-dns API). */
     ACME_DNS_UNAUTHORIZED,
+    /** Arguments: {@code server} (the URL of the acme-dns API). */
+    ACME_DNS_UPDATE_FAILED,
     // Public DNS resolution.
     /** Arguments: {@code zone}, {@code found} (the closest delegated parent zone). */
     DNS_NOT_DELEGATED,
@@ -479,6 +481,8 @@ public enum ProblemCode {
     DNS_CHALLENGE_CNAME_MISMATCH,
     /** Arguments: {@code server} (the name servers that could not be queried). */
     DNS_PORT_BLOCKED,
+    /** Arguments: {@code server} (the IP address that cert-manager could not query). */
+    DNS_SELF_CHECK_UNREACHABLE,
     // The wildcard record. All have the arguments "name" (the wildcard) and "address" (the ingress IP).
     DNS_RECORD_UNMANAGED,
     /** Further arguments: {@code provider}. */

@@ -63,6 +63,14 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
     private static final Pattern TSIG_REFUSED = Pattern.compile("Server replied: (REFUSED|NOTZONE)");
     private static final Pattern CNAME_CONFLICT = Pattern.compile(
             "conflicting RRSet of type CNAME|CNAME record with that host already exists|CNAME records cannot share a name");
+    /** The prefix of every error of cert-manager's acme-dns client (goacmedns). */
+    private static final String ACME_DNS_UPDATE = "failed to update TXT record";
+
+    private static final Pattern ACME_DNS_FORBIDDEN = Pattern.compile("status code 401 response: .*\"forbidden\"");
+    /** A network error of the self-check, which contacts only DNS servers. */
+    private static final Pattern SELF_CHECK_UNREACHABLE =
+            Pattern.compile("challenge propagation: .*?(?:dial|read|write) (?:udp|tcp) (?:\\S+->)?([\\d.]+):53: ");
+
     private static final Pattern UNTRUSTED = Pattern.compile("x509: ");
     private static final Pattern UNREACHABLE = Pattern.compile(
             "serverInternal|connection refused|i/o timeout|no such host|connection reset|deadline exceeded|: EOF|\\b50[0-9]\\b");
@@ -78,6 +86,7 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
 
     private static Map<Pattern, ProblemCode> providerPatterns() {
         Map<Pattern, ProblemCode> all = new LinkedHashMap<>();
+        all.put(SELF_CHECK_UNREACHABLE, ProblemCode.DNS_SELF_CHECK_UNREACHABLE);
         all.put(BUSY, ProblemCode.ACME_BUSY);
         all.put(DEAD_ACCOUNT, ProblemCode.ACME_ACCOUNT);
         all.put(NO_KEY_ID, ProblemCode.ACME_ACCOUNT);
@@ -101,6 +110,9 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
      * transient.
      */
     Optional<Problem> classify(String message) {
+        if (acme.provider() instanceof DnsProvider.AcmeDns account && message.contains(ACME_DNS_UPDATE)) {
+            return Optional.of(acmeDnsProblem(account, message));
+        }
         Matcher error = ACME_ERROR.matcher(BUSY.matcher(message).replaceAll(""));
         while (error.find()) {
             ProblemCode code = BY_ACME.get(error.group(1));
@@ -117,6 +129,15 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
                         ? Optional.of(ProblemCode.ACME_UNREACHABLE)
                         : Optional.empty())
                 .map(code -> toProblem(code, message));
+    }
+
+    private static Problem acmeDnsProblem(DnsProvider.AcmeDns account, String message) {
+        ProblemCode code = ACME_DNS_FORBIDDEN.matcher(message).find()
+                ? ProblemCode.ACME_DNS_UNAUTHORIZED
+                : ProblemCode.ACME_DNS_UPDATE_FAILED;
+        Problem problem =
+                Problem.blocking(code, Map.of("server", account.server())).withDetail(message);
+        return UNREACHABLE.matcher(message).find() ? problem.withRetry(RetryHint.SOON) : problem;
     }
 
     /** Returns whether the CA permanently rejects the account key, so that only a new key helps. */
@@ -138,8 +159,11 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
     private Problem toProblem(ProblemCode code, String message) {
         Problem problem = Problem.blocking(code, arguments(code, message)).withDetail(message);
         return switch (code) {
-            case ACME_BUSY, ACME_UNREACHABLE, CERTIFICATE_CREDENTIAL_ABSENT, DNS_THROTTLED ->
-                problem.withRetry(RetryHint.SOON);
+            case ACME_BUSY,
+                    ACME_UNREACHABLE,
+                    CERTIFICATE_CREDENTIAL_ABSENT,
+                    DNS_THROTTLED,
+                    DNS_SELF_CHECK_UNREACHABLE -> problem.withRetry(RetryHint.SOON);
             default -> problem;
         };
     }
@@ -157,6 +181,7 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
                         "key",
                         AcmeIssuerManifests.credentialKey(acme.provider()));
             case DNS_CAA_FORBIDS -> Map.of("domain", domain, "authority", server, "found", message);
+            case DNS_SELF_CHECK_UNREACHABLE -> Map.of("server", extract(SELF_CHECK_UNREACHABLE, message, "-"));
             case CERTIFICATE_CLOCK -> Map.of("provider", acme.provider().title());
             case DNS_THROTTLED -> Map.of("provider", acme.provider().title(), "seconds", "60");
             case DNS_REJECTED -> Map.of("provider", acme.provider().title(), "name", challengeName());

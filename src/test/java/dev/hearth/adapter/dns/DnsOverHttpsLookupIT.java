@@ -76,13 +76,27 @@ class DnsOverHttpsLookupIT {
                         .code());
     }
 
+    @Test
+    void fallsBackToLocalResolverWhenDnsOverHttpsIsBlockedToo() throws Exception {
+        DnsLookup lookup = lookup(List.of(zones.address()), "/missing");
+        DnsLookup.NameServer resolver =
+                lookup.findAuthoritativeServers("example.com").getFirst();
+        assertEquals("local resolver", resolver.name());
+        assertEquals(List.of("one"), lookup.queryTxt(resolver, "_x.home.example.com"));
+        assertFalse(lookup.isPublicResolverReachable("example.com"));
+    }
+
     private DnsLookup lookup(String... paths) {
+        return lookup(List.of(), paths);
+    }
+
+    private DnsLookup lookup(List<InetSocketAddress> local, String... paths) {
         List<URI> resolvers = Stream.of(paths)
                 .map(path ->
                         URI.create("http://127.0.0.1:" + endpoint.getAddress().getPort() + path))
                 .toList();
         return new DnsJavaLookup(
-                        new DnsClientConfig(zones.port(), List.of(), "127.0.0.1", List::of),
+                        new DnsClientConfig(zones.port(), List.of(), "127.0.0.1", () -> local),
                         Duration.ofSeconds(5),
                         resolvers)
                 .overHttps();
