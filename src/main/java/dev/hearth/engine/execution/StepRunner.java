@@ -196,11 +196,12 @@ final class StepRunner {
             throws ProblemException, InterruptedException {
         throwIfCancelled();
         FailureStreak failures = new FailureStreak(clock);
+        ReconnectBudget reconnects = new ReconnectBudget(info.retryPolicy());
         for (int attempt = 1;
                 channel.awaitApplyPermit(new RunEvent.StepActing(info.id(), attempt, reason, changes));
                 attempt++) {
             failures.beginAttempt();
-            Optional<Problem> transientFailure = tryApply(attempt);
+            Optional<Problem> transientFailure = tryApply(attempt, failures, reconnects);
             throwIfCancelled();
             if (transientFailure.isEmpty()) {
                 return verify(started);
@@ -211,18 +212,31 @@ final class StepRunner {
         return StepResult.of(new RunEvent.StepCancelled(info.id()));
     }
 
-    /** Applies the step once. Returns the problem if the apply failed and should be retried. */
-    private Optional<Problem> tryApply(int attempt) throws ProblemException, InterruptedException {
-        context.markApplied();
-        try {
-            step.apply(context);
-            return Optional.empty();
-        } catch (ProblemException e) {
-            if (e.problem().retry() != RetryHint.SOON
-                    || attempt >= info.retryPolicy().maxAttempts()) {
-                throw e;
+    /**
+     * Makes one attempt to apply the step, which includes waiting for a disconnected node. Returns the problem if the
+     * apply failed and should be retried.
+     */
+    private Optional<Problem> tryApply(int attempt, FailureStreak failures, ReconnectBudget reconnects)
+            throws ProblemException, InterruptedException {
+        while (true) {
+            context.markApplied();
+            try {
+                step.apply(context);
+                return Optional.empty();
+            } catch (ProblemException e) {
+                if (e.problem().retry() != RetryHint.SOON) {
+                    throw e;
+                }
+                if (!reconnects.allowsRetry(e.problem(), clock.elapsed())) {
+                    if (attempt >= info.retryPolicy().maxAttempts()) {
+                        throw e;
+                    }
+                    return Optional.of(e.problem());
+                }
+                throwIfCancelled();
+                failures.recordFailure(e.problem()).ifPresent(context::reportStall);
+                clock.sleep(ReconnectBudget.INTERVAL);
             }
-            return Optional.of(e.problem());
         }
     }
 

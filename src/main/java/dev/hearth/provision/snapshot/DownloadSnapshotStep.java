@@ -63,7 +63,7 @@ final class DownloadSnapshotStep implements Step {
                 SnapshotStepIds.DOWNLOAD,
                 SnapshotStepIds.COMPONENT,
                 RetryPolicy.pollUntil(
-                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(10),
                         Duration.ofSeconds(5),
                         file.path().toString()),
                 List.of(Edge.hard(TakeSnapshotStep.ID, "snapshot-taken")));

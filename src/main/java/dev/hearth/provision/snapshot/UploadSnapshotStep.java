@@ -42,7 +42,7 @@ final class UploadSnapshotStep implements Step {
         return StepInfos.onCluster(
                 SnapshotStepIds.UPLOAD,
                 SnapshotStepIds.COMPONENT,
-                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(3), K3sPaths.SNAPSHOTS),
+                RetryPolicy.pollUntil(Duration.ofMinutes(10), Duration.ofSeconds(3), K3sPaths.SNAPSHOTS),
                 List.of(Edge.hard(StepIds.config(server), "config")));
     }
 

@@ -402,7 +402,7 @@ class EngineTest {
     /** Problems for test steps to throw. */
     static final class TestProblems {
         static Problem transientProblem() {
-            return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, java.util.Map.of("host", "node1"))
+            return Problem.blocking(ProblemCode.SSH_FAILED, java.util.Map.of("host", "node1"))
                     .withRetry(dev.hearth.domain.problem.RetryHint.SOON);
         }
 

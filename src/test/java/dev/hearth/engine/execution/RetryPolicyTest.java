@@ -299,7 +299,7 @@ class RetryPolicyTest {
                 new StepState.Poll(
                         3,
                         LocalizableMessage.verbatim("https://vip:6443/ping"),
-                        LocalizableMessage.verbatim("ssh-connection-lost"),
+                        LocalizableMessage.verbatim("ssh-failed"),
                         Duration.ofSeconds(1)),
                 step.poll());
     }
@@ -463,5 +463,46 @@ class RetryPolicyTest {
             assertEquals(1, applyCount.get());
         }
         assertEquals(Duration.ZERO, elapsed());
+    }
+
+    private static Problem disconnected(ProblemCode code) {
+        return Problem.blocking(code, Map.of("host", "node1")).withRetry(RetryHint.SOON);
+    }
+
+    @Test
+    void applyStallsWhileNodeRebootsAndThenContinues() throws Exception {
+        Problem lost = disconnected(ProblemCode.SSH_CONNECTION_LOST);
+        Problem unreachable = disconnected(ProblemCode.SSH_UNREACHABLE);
+        Problem refused = disconnected(ProblemCode.SSH_REFUSED);
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> applyCount.get() == 1
+                                ? ProbeResult.satisfied(LocalizableMessage.verbatim("uploaded"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("missing")),
+                        context -> {
+                            long seconds = elapsed().toSeconds();
+                            if (seconds < 180) {
+                                throw (seconds == 0 ? lost : seconds < 170 ? unreachable : refused).asException();
+                            }
+                            applyCount.incrementAndGet();
+                        })
+                .withRetryPolicy(retryPolicy(Duration.ofMinutes(20))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(1, step.work().attempt());
+        assertEquals(unreachable, pollEvents().getFirst().suspectedCause());
+        assertEquals(Duration.ofSeconds(16), pollEvents().getFirst().waited());
+        assertEquals(refused, pollEvents().getLast().suspectedCause());
+    }
+
+    @Test
+    void applyFailsIfNodeDoesNotReturnWithinStepTimeout() throws Exception {
+        Problem unreachable = disconnected(ProblemCode.SSH_UNREACHABLE);
+        StepState step =
+                run(TestStep.of("a", context -> ProbeResult.needed(LocalizableMessage.verbatim("missing")), context -> {
+                            throw unreachable.asException();
+                        })
+                        .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(unreachable, step.problem().orElseThrow());
+        assertEquals(Duration.ofSeconds(60).plusMillis(500 + 1000 + 2000), elapsed());
     }
 }

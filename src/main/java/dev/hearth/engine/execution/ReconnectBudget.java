@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.plan.RetryPolicy;
+import java.time.Duration;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits how long an apply waits for a node after losing the connection to it. A reboot outlasts a step's few attempts,
+ * so the step's timeout applies instead, as it does when a probe loses the connection.
+ */
+final class ReconnectBudget {
+    static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private static final Set<ProblemCode> DISCONNECTED = Set.of(
+            ProblemCode.SSH_CONNECTION_LOST,
+            ProblemCode.SSH_UNREACHABLE,
+            ProblemCode.SSH_REFUSED,
+            ProblemCode.SSH_JUMP_REFUSED);
+
+    private final RetryPolicy policy;
+    private @Nullable Duration firstLossAt;
+
+    ReconnectBudget(RetryPolicy policy) {
+        this.policy = policy;
+    }
+
+    /**
+     * Returns whether the failure is a lost connection that is worth waiting for. A single-attempt step never waits.
+     */
+    boolean allowsRetry(Problem failure, Duration now) {
+        if (policy.maxAttempts() == 1 || !DISCONNECTED.contains(failure.code())) {
+            return false;
+        }
+        if (firstLossAt == null) {
+            firstLossAt = now;
+        }
+        return now.minus(firstLossAt).compareTo(policy.timeout()) < 0;
+    }
+}
