@@ -231,6 +231,30 @@ class FactsScriptIT {
                 ScriptOutput.parse("here", output).first("old.election"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "agent/images,,false",
+        "agent/images,k3s-airgap-images-amd64.tar.zst,false",
+        "agent/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots,,false",
+        "server/manifests,app.yaml,false",
+        "server/db/snapshots,,false",
+        "agent,kubelet.kubeconfig,true",
+        "server/db/etcd,,true",
+        "server/db,state.db,true"
+    })
+    void onlyDataThatK3sWroteCountsAsInstallation(
+            String directory, @Nullable String file, boolean installed, @TempDir Path root) throws Exception {
+        Path created = Files.createDirectories(root.resolve("data").resolve(directory));
+        if (file != null) {
+            Files.createFile(created.resolve(file));
+        }
+        String script = NodeScripts.FACTS
+                .replace("/var/lib/rancher/k3s", root + "/data")
+                .replace("/etc/rancher", root + "/etc");
+        NodeFacts facts = NodeFacts.parse("here", run("systemctl() { :; }\n" + script, "", "brief"));
+        assertEquals(installed, facts.k3s().isForeignTo("home"));
+    }
+
     /**
      * Runs the script with fake programs.
      *
