@@ -15,7 +15,7 @@ for f in /usr/local/bin/k3s /usr/local/bin/k3s-killall.sh /usr/local/bin/k3s-uni
 done
 for f in kubectl crictl ctr; do [ "$(readlink "/usr/local/bin/$f" 2>/dev/null)" = k3s ] && left file "/usr/local/bin/$f"; done
 head -n 1 /etc/sysctl.d/90-hearth.conf 2>/dev/null | grep -q '^# Written by Hearth' && left file /etc/sysctl.d/90-hearth.conf
-command -v ufw >/dev/null && ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment 'Hearth'\$/left=rule \1/p"
+command -v ufw >/dev/null && ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment 'Hearth\(:[a-z0-9.-]*\)\{0,1\}'\$/left=rule \1/p"
 ip -o -4 addr show 2>/dev/null | awk -v a="$1/32" '$4 == a {print "left=address " $4 " " $2}'
 if [ -n "$ours" ]; then
   for f in /run/k3s /run/flannel /var/lib/cni; do [ -e "$f" ] && left file "$f"; done

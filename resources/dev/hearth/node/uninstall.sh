@@ -44,9 +44,9 @@ if [ -n "$ours" ]; then
   rmdir -p /usr/libexec/kubernetes/kubelet-plugins/volume/exec 2>/dev/null
   rmdir /run/containerd /run/netns 2>/dev/null
 fi
-# Delete the ufw rules with Hearth's comment. ufw does not delete rules with a different comment.
+# Delete the ufw rules whose comment is Hearth or Hearth:NODE. ufw does not delete rules with a different comment.
 if command -v ufw >/dev/null; then
-  ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment 'Hearth'\$/\1/p" | while read -r r; do ufw delete $r comment Hearth </dev/null >/dev/null 2>&1; done
+  ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment '\(Hearth\(:[a-z0-9.-]*\)\{0,1\}\)'\$/\1 comment \2/p" | while read -r r; do ufw delete $r </dev/null >/dev/null 2>&1; done
 fi
 head -n 1 /etc/sysctl.d/90-hearth.conf 2>/dev/null | grep -q '^# Written by Hearth' && rm -f /etc/sysctl.d/90-hearth.conf
 exit 0

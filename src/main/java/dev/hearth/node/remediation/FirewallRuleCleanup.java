@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node.remediation;
 
-import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.node.ScriptOutput;
 import java.util.List;
 
@@ -15,11 +15,10 @@ public final class FirewallRuleCleanup {
     /**
      * Finds Hearth's rules for a removed node.
      *
-     * @param removedNode the IP of the removed node
      * @param output a node's output for {@link dev.hearth.node.NodeCommands#probeRemediations}
      * @return the actions that delete the rules, in any order
      */
-    public static List<RemediationStatus.Action> removeRulesFor(Ipv4 removedNode, ScriptOutput output) {
+    public static List<RemediationStatus.Action> removeRulesFor(NodeSpec removedNode, ScriptOutput output) {
         return UfwRules.removeRulesFor(removedNode, output.all("fw.ufw"));
     }
 }

@@ -19,8 +19,9 @@ import java.util.Optional;
  * @param from the source network
  * @param ports such as {@code 6443} or {@code 2379:2380}; empty for all
  * @param protocol {@code tcp} or {@code udp}; empty for both
+ * @param owner the node that the source belongs to, if the source is not that node's planned IP
  */
-record RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> protocol) {
+record RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> protocol, Optional<String> owner) {
     /**
      * Returns what a node must allow: the pod and Service networks, the API from the LAN, and the ports that each other
      * node needs.
@@ -44,11 +45,16 @@ record RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> 
             openings.add(new RequiredFirewallRule(from, "10250", "tcp"));
             openings.add(new RequiredFirewallRule(from, "8472", "udp"));
             Optional.ofNullable(flannelAddresses.get(other.name()))
-                    .ifPresent(address -> openings.add(new RequiredFirewallRule(hostCidr(address), "8472", "udp")));
+                    .ifPresent(address -> openings.add(new RequiredFirewallRule(
+                            hostCidr(address), Optional.of("8472"), Optional.of("udp"), Optional.of(other.name()))));
             // MetalLB's memberlist uses both TCP and UDP on this port.
             openings.add(new RequiredFirewallRule(from, Optional.of("7946"), Optional.empty()));
         }
         return openings;
+    }
+
+    private RequiredFirewallRule(Cidr from, Optional<String> ports, Optional<String> protocol) {
+        this(from, ports, protocol, Optional.empty());
     }
 
     private RequiredFirewallRule(Cidr from, String ports, String protocol) {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node.remediation;
 
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.network.Cidr;
-import dev.hearth.domain.network.Ipv4;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * Builds and compares ufw rules ({@code ufw show added}, ufw(8)). Rules are prepended, because the first match wins and
  * an existing, broader rule may deny the traffic. Hearth's rules carry a comment, so that Hearth can remove them
- * without touching other rules.
+ * without touching other rules. A rule for an IP that the plan does not list also names its node, as in
+ * {@code Hearth:node4}, because a node that is being removed may be offline and unable to report its IPs.
  */
 final class UfwRules {
     private static final String COMMENT = "Hearth";
@@ -37,26 +38,37 @@ final class UfwRules {
         List<String> tokens = new ArrayList<>(List.of("ufw", "prepend", "allow", "from", opening.source()));
         opening.ports().ifPresent(ports -> tokens.addAll(List.of("to", "any", "port", ports)));
         opening.protocol().ifPresent(protocol -> tokens.addAll(List.of("proto", protocol)));
-        tokens.addAll(List.of("comment", COMMENT));
+        tokens.addAll(
+                List.of("comment", opening.owner().map(UfwRules::commentFor).orElse(COMMENT)));
         return tokens;
+    }
+
+    private static String commentFor(String node) {
+        return COMMENT + ":" + node;
     }
 
     /**
      * Returns the actions that delete Hearth's rules for a machine. ufw does not delete a rule whose comment differs or
      * is missing.
      */
-    static List<RemediationStatus.Action> removeRulesFor(Ipv4 from, List<String> existing) {
+    static List<RemediationStatus.Action> removeRulesFor(NodeSpec node, List<String> existing) {
+        return Stream.concat(
+                        deleteActions(existing, "allow from " + node.address() + " ", COMMENT),
+                        deleteActions(existing, "allow from ", commentFor(node.name())))
+                .toList();
+    }
+
+    private static Stream<RemediationStatus.Action> deleteActions(
+            List<String> existing, String prefix, String comment) {
         return existing.stream()
-                .filter(rule ->
-                        rule.startsWith("allow from " + from + " ") && rule.endsWith(" comment '" + COMMENT + "'"))
+                .filter(rule -> rule.startsWith(prefix) && rule.endsWith(" comment '" + comment + "'"))
                 .map(rule -> Stream.of(
                                 List.of("ufw", "delete"),
                                 Arrays.asList(stripComment(rule).split(" +")),
-                                List.of("comment", COMMENT))
+                                List.of("comment", comment))
                         .flatMap(List::stream)
                         .toList())
-                .map(tokens -> RemediationStatus.Action.of(RemediationCommands.firewallRule(tokens)))
-                .toList();
+                .map(tokens -> RemediationStatus.Action.of(RemediationCommands.firewallRule(tokens)));
     }
 
     private static String stripComment(String rule) {

@@ -95,7 +95,7 @@ final class RemoveFirewallRulesStep implements Step {
                         node,
                         true,
                         FirewallRuleCleanup.removeRulesFor(
-                                departing.address(),
+                                departing,
                                 ports.shell(node)
                                         .probeRemediations(remaining.addresses().vip(), node.address())));
             } catch (ProblemException e) {

@@ -120,7 +120,7 @@ final class SimulatedRemediation {
     List<String> hearthRules() {
         return readUserRules()
                 .lines()
-                .filter(rule -> rule.endsWith(" comment 'Hearth'"))
+                .filter(rule -> rule.matches(".* comment 'Hearth(:[a-z0-9.-]*)?'"))
                 .toList();
     }
 

@@ -239,16 +239,32 @@ class RemediatorTest {
                 String.join(
                                 "\nfw.ufw=",
                                 "survey=1",
-                                "allow from 192.168.5.14 to any port 8472 proto udp comment 'Hearth'",
-                                "allow from 192.168.5.14 to any port 10250 proto tcp",
-                                "allow from 192.168.5.14 comment 'the printer'",
-                                "allow from 192.168.5.140 to any port 7946 comment 'Hearth'",
+                                "allow from 192.168.5.13 to any port 8472 proto udp comment 'Hearth'",
+                                "allow from 192.168.5.13 to any port 10250 proto tcp",
+                                "allow from 192.168.5.13 comment 'the printer'",
+                                "allow from 192.168.5.77 to any port 8472 proto udp comment 'Hearth:node3'",
+                                "allow from 192.168.5.78 to any port 8472 proto udp comment 'Hearth:node30'",
+                                "allow from 192.168.5.130 to any port 7946 comment 'Hearth'",
                                 "allow from 10.42.0.0/16 comment 'Hearth'")
                         + "\nend=ok\n");
-        List<RemediationStatus.Action> actions = FirewallRuleCleanup.removeRulesFor(Ipv4.of("192.168.5.14"), output);
+        List<RemediationStatus.Action> actions =
+                FirewallRuleCleanup.removeRulesFor(spec().nodes().get(2), output);
         assertEquals(
-                List.of("ufw delete allow from 192.168.5.14 to any port 8472 proto udp comment Hearth"),
+                List.of(
+                        "ufw delete allow from 192.168.5.13 to any port 8472 proto udp comment Hearth",
+                        "ufw delete allow from 192.168.5.77 to any port 8472 proto udp comment Hearth:node3"),
                 actions.stream().map(RemediationStatus.Action::description).toList());
+    }
+
+    @Test
+    void ruleForSecondFlannelAddressNamesItsNode() throws Exception {
+        RemediationStatus status = Remediator.of(Remediation.FIREWALL, Map.of("node3", Ipv4.of("192.168.5.77")))
+                .evaluate(spec(), spec().firstServer(), ScriptOutput.parse("node1", "survey=1\nfw.tool=ufw\nend=ok\n"));
+        assertEquals(
+                List.of("ufw prepend allow from 192.168.5.77 to any port 8472 proto udp comment Hearth:node3"),
+                assertInstanceOf(RemediationStatus.Needed.class, status).descriptions().stream()
+                        .filter(rule -> rule.contains("192.168.5.77"))
+                        .toList());
     }
 
     @Test
