@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
@@ -49,6 +50,11 @@ final class FailFastRemoteHosts implements RemoteHosts {
     @Override
     public void pin(SshAccess access, SshHostKey key) throws ProblemException {
         hosts.pin(access, key);
+    }
+
+    @Override
+    public OpenSshOptions openSshOptions(SshAccess access) throws ProblemException {
+        return hosts.openSshOptions(access);
     }
 
     @Override

@@ -4,6 +4,7 @@ package dev.hearth.bootstrap;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
@@ -36,6 +37,11 @@ record LazyRemoteHosts(Lazy<RemoteHosts> delegate) implements RemoteHosts {
     @Override
     public void pin(SshAccess access, SshHostKey key) throws ProblemException {
         delegate.get().pin(access, key);
+    }
+
+    @Override
+    public OpenSshOptions openSshOptions(SshAccess access) throws ProblemException {
+        return delegate.get().openSshOptions(access);
     }
 
     @Override

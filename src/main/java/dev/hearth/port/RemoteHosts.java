@@ -44,6 +44,11 @@ public interface RemoteHosts extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns what the ssh program needs, besides the login itself, to connect as Hearth does. */
+    default OpenSshOptions openSshOptions(SshAccess access) throws ProblemException {
+        return new OpenSshOptions(access.host(), Optional.empty(), List.of(), Optional.empty());
+    }
+
     /** Returns whether {@link #connect} would return an existing connection, without authenticating or prompting. */
     default boolean isConnected(SshAccess access) {
         return false;

@@ -6,6 +6,7 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshPublicKey;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
@@ -24,6 +25,7 @@ public final class JschRemoteHosts implements RemoteHosts {
     private final SshConnector connector;
     private final SshCredentialsProvider credentialsProvider;
     private final KnownHosts hostKeys;
+    private final OpenSshEnvironment environment;
     private final Map<SshAccess, SshConnection> connections = new HashMap<>();
     private boolean closed;
     private volatile boolean interactive = true;
@@ -48,6 +50,7 @@ public final class JschRemoteHosts implements RemoteHosts {
             SshSettings settings,
             SshAgentLocator agentLocator,
             OpenSshEnvironment environment) {
+        this.environment = environment;
         this.hostKeys = new KnownHosts(knownHostsFile);
         this.credentialsProvider = new SshCredentialsProvider(secrets, agentLocator, environment);
         this.connector = new SshConnector(
@@ -93,6 +96,19 @@ public final class JschRemoteHosts implements RemoteHosts {
     @Override
     public List<String> knownHostsLines(SshAccess access) throws ProblemException {
         return hostKeys.pinnedLines(KnownHosts.hostEntryName(access.host(), access.port()));
+    }
+
+    @Override
+    public OpenSshOptions openSshOptions(SshAccess access) throws ProblemException {
+        String hostName = environment.resolveHostName(access.host());
+        boolean pinnedUnderAlias =
+                !hostName.equals(access.host()) && !knownHostsLines(access).isEmpty();
+        return new OpenSshOptions(
+                hostName,
+                Optional.of(KnownHosts.hostEntryName(access.host(), access.port()))
+                        .filter(name -> pinnedUnderAlias),
+                credentialsProvider.findExplicitCertificates(access),
+                environment.configuredAgentSocket(access.host()));
     }
 
     @Override

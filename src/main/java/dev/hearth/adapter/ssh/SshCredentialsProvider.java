@@ -14,6 +14,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.port.SecretStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,6 +50,41 @@ final class SshCredentialsProvider {
                                         Map.of("host", access.host(), "user", access.user()))
                                 .asException()));
         };
+    }
+
+    /**
+     * Returns the certificates of a login if the SSH configuration names any. The one beside the key is included,
+     * because ssh no longer looks for it once it is given a CertificateFile. Certificates of other keys are left out,
+     * because each would count toward the server's MaxAuthTries. No passphrase is needed.
+     */
+    List<Path> findExplicitCertificates(SshAccess access) {
+        List<Path> configured = environment.configuredCertificates();
+        if (configured.isEmpty() || access.login() instanceof SshAccess.Login.Password) {
+            return List.of();
+        }
+        List<Identity> keys = findPublicKeys(access);
+        return (access.login() instanceof SshAccess.Login.KeyFile key ? certificateFiles(key) : configured)
+                .stream()
+                        .distinct()
+                        .filter(Files::isRegularFile)
+                        .filter(file -> keys.isEmpty()
+                                || keys.stream()
+                                        .anyMatch(key -> CertificateIdentity.load(file, key)
+                                                .isPresent()))
+                        .toList();
+    }
+
+    /** Returns the keys of a login, or none if they are unavailable now, as when the agent is not running. */
+    private List<Identity> findPublicKeys(SshAccess access) {
+        try {
+            IdentityRepository keys =
+                    access.login() instanceof SshAccess.Login.KeyFile key ? load(key) : agentIdentities(access.host());
+            return keys.getIdentities().stream()
+                    .filter(key -> key.getPublicKeyBlob() != null)
+                    .toList();
+        } catch (ProblemException e) {
+            return List.of();
+        }
     }
 
     private List<Path> certificateFiles(SshAccess.Login.KeyFile key) {

@@ -8,6 +8,7 @@ import dev.hearth.engine.execution.WriteLock;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.CommandResult;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
@@ -184,6 +185,11 @@ final class CachingRemoteHosts implements RemoteHosts {
     @Override
     public void pin(SshAccess access, SshHostKey key) throws ProblemException {
         hosts.pin(access, key);
+    }
+
+    @Override
+    public OpenSshOptions openSshOptions(SshAccess access) throws ProblemException {
+        return hosts.openSshOptions(access);
     }
 
     @Override

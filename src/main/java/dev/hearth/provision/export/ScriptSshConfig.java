@@ -4,6 +4,7 @@ package dev.hearth.provision.export;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteHosts;
 import java.util.List;
 import java.util.Set;
@@ -38,13 +39,17 @@ final class ScriptSshConfig {
     private void add(String name, SshAccess access, RemoteHosts hosts) throws ProblemException {
         knownHosts.addAll(hosts.knownHostsLines(access));
         config.append("Host ").append(name).append('\n');
-        set("HostName", access.host());
+        OpenSshOptions options = hosts.openSshOptions(access);
+        set("HostName", options.hostName());
+        options.hostKeyAlias().ifPresent(alias -> set("HostKeyAlias", alias));
         set("Port", String.valueOf(access.port()));
         set("User", access.user());
         if (access.login() instanceof SshAccess.Login.KeyFile key) {
             set("IdentityFile", quotePath(key.path()));
             set("IdentitiesOnly", "yes");
         }
+        options.certificates().forEach(file -> set("CertificateFile", quotePath(file.toString())));
+        options.agentSocket().ifPresent(socket -> set("IdentityAgent", quotePath(socket.toString())));
         SshAccess jump = access.jump();
         if (jump != null) {
             // This alias cannot collide, because no node name contains a dot.

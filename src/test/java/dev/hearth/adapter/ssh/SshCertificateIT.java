@@ -56,6 +56,25 @@ class SshCertificateIT extends AbstractSshTest {
         }
     }
 
+    @Test
+    void givesSshProgramOnlyTheCertificatesOfTheKey() throws Exception {
+        createCertifiedKey("key", "ed25519", "not entered");
+        createCertifiedKey("other", "ed25519", "");
+        assertEquals(List.of(), ssh.openSshOptions(access()).certificates());
+
+        Path sshFolder = Files.createDirectory(folder.resolve(".ssh"));
+        Path configured = Files.copy(folder.resolve("key-cert.pub"), sshFolder.resolve("node1.crt"));
+        Files.writeString(sshFolder.resolve("config"), """
+                CertificateFile ~/other-cert.pub
+                CertificateFile ~/missing-cert.pub
+                Host node1
+                  CertificateFile ~/.ssh/node1.crt
+                """);
+        assertEquals(
+                List.of(folder.resolve("key-cert.pub"), configured),
+                ssh.openSshOptions(access()).certificates());
+    }
+
     private void assertLogsIn() throws Exception {
         assertEquals(
                 "hello\n",

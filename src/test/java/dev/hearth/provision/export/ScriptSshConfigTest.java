@@ -8,10 +8,13 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.OpenSshOptions;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.simulator.fixture.ForwardingRemoteHosts;
 import dev.hearth.simulator.fixture.StepFixture;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ScriptSshConfigTest {
@@ -48,5 +51,31 @@ class ScriptSshConfigTest {
                   User guest
                 """, settings.config());
         assertEquals("192.168.5.11 ssh-ed25519 AAAA\ndoor.example.com ssh-ed25519 AAAA\n", settings.knownHosts());
+    }
+
+    @Test
+    void copiesOptionsFromUserConfiguration() throws Exception {
+        SshAccess access = new SshAccess("pi", 22, "ann", new SshAccess.Login.Agent(), null, null);
+        RemoteHosts configured = new ForwardingRemoteHosts(StepFixture.withEmptyNodes().hosts) {
+            @Override
+            public OpenSshOptions openSshOptions(SshAccess any) {
+                return new OpenSshOptions(
+                        "192.168.5.11",
+                        Optional.of("pi"),
+                        List.of(Path.of("/my keys/pi.crt")),
+                        Optional.of(Path.of("/run/agent")));
+            }
+        };
+        NodeSpec node = new NodeSpec("node1", NodeRole.SERVER, access, Ipv4.of("192.168.5.11"), null);
+
+        assertEquals("""
+                Host node1
+                  HostName 192.168.5.11
+                  HostKeyAlias pi
+                  Port 22
+                  User ann
+                  CertificateFile "/my keys/pi.crt"
+                  IdentityAgent "/run/agent"
+                """, ScriptSshConfig.of(List.of(node), configured).config());
     }
 }
