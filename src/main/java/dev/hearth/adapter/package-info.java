@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Code shared by several adapters: the pinned host keys used for both nodes and Git over SSH, the TLS trust managers,
- * and the overall timeout for a call.
+ * the overall timeout for a call, and the parsing of YAML files that users edit.
  *
  * <p>It depends on JSch, as the SSH and Git adapters do, but on no adapter. It is tested with temporary files and
  * through the adapters' protocol tests.

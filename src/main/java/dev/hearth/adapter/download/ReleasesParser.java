@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -57,12 +59,12 @@ final class ReleasesParser {
 
     Releases parse(byte[] yaml) throws ProblemException {
         try {
-            ReleasesYaml file = YAML.readValue(TextFile.decode(yaml).text());
-            if (file == null) {
-                throw unreadable(source, "empty", null);
-            }
-            requireKnownComponents(yaml);
+            String text = YamlTextRepair.repairAndExpand(TextFile.decode(yaml).text());
+            ReleasesYaml file = YAML.readValue(text);
+            requireKnownComponents(text);
             return toReleases(file);
+        } catch (YamlReadException e) {
+            throw unreadable(source + e.line().map(line -> ":" + line).orElse(""), e.reason(), e);
         } catch (ValueInstantiationException e) {
             String path =
                     e.getPath().stream().map(key -> key.getFieldName() + ": ").collect(Collectors.joining());
@@ -78,8 +80,10 @@ final class ReleasesParser {
     }
 
     /** Rejects an entry that the built-in file does not have, so that a misspelled component is not ignored. */
-    private void requireKnownComponents(byte[] yaml) throws ProblemException {
-        Set<String> known = topLevelKeys(ReleasesLoader.builtInBytes()).keySet();
+    private void requireKnownComponents(String yaml) throws ProblemException {
+        Set<String> known = topLevelKeys(
+                        TextFile.decode(ReleasesLoader.builtInBytes()).text())
+                .keySet();
         for (Map.Entry<String, Integer> key : topLevelKeys(yaml).entrySet()) {
             if (!known.contains(key.getKey())) {
                 throw unreadable(
@@ -91,9 +95,9 @@ final class ReleasesParser {
     }
 
     /** Returns the top-level keys with their line numbers. */
-    private Map<String, Integer> topLevelKeys(byte[] yaml) throws ProblemException {
+    private Map<String, Integer> topLevelKeys(String yaml) throws ProblemException {
         Map<String, Integer> keys = new LinkedHashMap<>();
-        try (JsonParser parser = YAML.createParser(TextFile.decode(yaml).text())) {
+        try (JsonParser parser = YAML.createParser(yaml)) {
             parser.nextToken();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 keys.put(key, parser.currentTokenLocation().getLineNr());

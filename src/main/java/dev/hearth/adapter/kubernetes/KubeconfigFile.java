@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
-import java.io.IOException;
+import dev.hearth.support.TextFile;
 import java.util.List;
 import java.util.Map;
 
@@ -114,15 +116,17 @@ final class KubeconfigFile {
 
     private static JsonNode parse(Secret kubeconfig) throws ProblemException {
         try {
-            return YAML.readTree(kubeconfig.reveal());
-        } catch (JsonProcessingException e) {
+            return YAML.readTree(YamlTextRepair.repairAndExpand(
+                    TextFile.decode(kubeconfig.reveal()).text()));
+        } catch (YamlReadException e) {
             // Omit the exception and its message. YAML errors quote the offending line, which may contain the key.
+            throw unreadable("not a YAML mapping"
+                    + e.line().map(line -> " at line " + line).orElse(""));
+        } catch (JsonProcessingException e) {
             throw unreadable(
                     e.getLocation() == null
                             ? "not YAML"
                             : "not YAML at line " + e.getLocation().getLineNr());
-        } catch (IOException e) {
-            throw unreadable("not readable");
         }
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTree;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
+import dev.hearth.adapter.YamlTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +43,7 @@ final class KubeconfigTree {
         if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
             return parse(SKELETON + text);
         }
-        KubeconfigTree tree = new KubeconfigTree(YamlTree.parseForEditing(text));
+        KubeconfigTree tree = new KubeconfigTree(YamlTree.parseForEditing(YamlTextRepair.repairTabs(text)));
         String kind = scalarText(findValue(tree.root, "kind"));
         if (!kind.isEmpty() && !kind.equals("Config")) {
             throw new YamlReadException("kind", tree.root.getStartMark());

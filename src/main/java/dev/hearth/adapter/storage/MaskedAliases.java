@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTree;
 import java.util.HashMap;
 import java.util.Map;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlTree;
 import java.util.List;
 
 /** Edits the Argo CD settings in a plan file's text, so that everything else stays as the user wrote it. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlTree;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Advanced;
 import dev.hearth.domain.cluster.ClusterDraft.Network;

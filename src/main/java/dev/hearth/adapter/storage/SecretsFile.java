@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
+import dev.hearth.adapter.YamlTree;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -52,7 +55,8 @@ public final class SecretsFile {
             requireOwnerOnly(file);
             Map<SecretRef, Secret> secrets = new LinkedHashMap<>();
             TextFile content = TextFile.read(file);
-            String text = SEPARATOR.matcher(content.text()).replaceAll("$1 ");
+            String text =
+                    YamlTextRepair.repairTabs(SEPARATOR.matcher(content.text()).replaceAll("$1 "));
             Set<String> usedAnchors = YamlTree.findAliases(text).stream()
                     .map(AliasEvent::getAnchor)
                     .collect(Collectors.toSet());

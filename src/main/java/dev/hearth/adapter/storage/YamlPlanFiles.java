@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
+import dev.hearth.adapter.YamlTree;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.SshAliases;
 import dev.hearth.domain.problem.Problem;
@@ -48,7 +51,7 @@ public final class YamlPlanFiles implements PlanFileStore {
     @Override
     public ReadResult read(Path file) throws ProblemException {
         try {
-            return load(PlanTextRepair.repair(YamlTree.readText(file)), file);
+            return load(YamlTextRepair.repair(YamlTree.readText(file)), file);
         } catch (YamlReadException e) {
             throw new ProblemException(unreadable(file.toString(), e), e);
         } catch (IOException e) {
@@ -115,7 +118,7 @@ public final class YamlPlanFiles implements PlanFileStore {
         try {
             String original = YamlTree.readText(file);
             ClusterDraft expected = applySshAliases(new PlanPathResolver(file).resolve(draft));
-            Optional<String> edited = edit.apply(PlanTextRepair.repair(original)).stream()
+            Optional<String> edited = edit.apply(YamlTextRepair.repair(original)).stream()
                     .filter(text -> loadsAs(expected, text, file))
                     .findFirst()
                     .map(text -> original.contains("\r\n") ? text.replace("\n", "\r\n") : text);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlReadException;
+import dev.hearth.adapter.YamlTextRepair;
+import dev.hearth.adapter.YamlTree;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -74,7 +77,7 @@ public final class YamlPreferencesStore implements PreferencesStore {
     private YamlSettingsDocument loadDocument() throws ProblemException {
         try {
             return Files.exists(file)
-                    ? YamlSettingsDocument.of(YamlTree.parseForEditing(YamlTree.readText(file)))
+                    ? YamlSettingsDocument.of(YamlTree.parseForEditing(YamlTextRepair.repair(YamlTree.readText(file))))
                     : YamlSettingsDocument.empty();
         } catch (IOException e) {
             throw unreadable(e.toString());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.adapter.YamlTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -14,6 +14,7 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,5 +140,25 @@ class ReleasesParserIT {
         ReleaseUrlResolver urlResolver =
                 new ReleaseUrlResolver(URI.create("https://mirror.example/home/releases.yaml"), null);
         return new ReleasesParser("releases.yaml", urlResolver).parse(yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void readsTabsPastedSpacesAndTrailingMarkerAsPlanFilesDo() throws Exception {
+        for (String edited : List.of(
+                VALID_YAML.replace("  ", "\t"),
+                VALID_YAML.replace("  ", "\u00a0\u00a0"),
+                VALID_YAML.replace("\n", "\t\r\n"),
+                VALID_YAML + "---\n")) {
+            assertEquals(parse(VALID_YAML), parse(edited), edited);
+        }
+    }
+
+    @Test
+    void expandsAliases() throws Exception {
+        assertEquals(
+                parse(VALID_YAML.replace("version: 3.10", "version: v1.2.3")),
+                parse(VALID_YAML
+                        .replace("version: v1.2.3", "version: &v v1.2.3")
+                        .replace("version: 3.10", "version: *v")));
     }
 }

@@ -18,6 +18,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -188,5 +189,17 @@ class KubeconfigFileIT {
         Matcher matcher = KEY.matcher(kubeconfig);
         assertTrue(matcher.find());
         return matcher.group(1).replace("\"", "");
+    }
+
+    @Test
+    void readsKubeconfigAsEditorsSaveIt() throws Exception {
+        String text = FakeApiServer.kubeconfig().revealText();
+        Secret expected = KubeconfigFile.read(Secret.of(text)).rewrite("https://vip", "home");
+        for (Secret edited : List.of(
+                Secret.of(text.replace("  ", "\t")),
+                Secret.of(text.replace("  ", "\u00a0\u00a0") + "\n---\n"),
+                Secret.of(text.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_16)))) {
+            assertEquals(expected, KubeconfigFile.read(edited).rewrite("https://vip", "home"));
+        }
     }
 }

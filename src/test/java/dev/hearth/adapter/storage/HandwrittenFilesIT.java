@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.adapter.YamlReadException;
 import dev.hearth.domain.PropertyTests;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
@@ -120,6 +121,28 @@ class HandwrittenFilesIT {
                 throw new UncheckedIOException(e);
             }
         });
+    }
+
+    @Test
+    void editsKubeconfigThatIsIndentedWithTabs() throws Exception {
+        String text = "kind: Config\nusers:\n  - name: ann # mine\n    user:\n      token: 'a b'\n";
+        assertEquals(
+                KubeconfigTree.parse(text).toYaml(),
+                KubeconfigTree.parse(text.replace("  ", "\t")).toYaml());
+    }
+
+    @Test
+    void neverReplacesTabInsideValue() {
+        assertThrows(
+                YamlReadException.class, () -> KubeconfigTree.parse("kind: Config\nuser:\n\ttoken: 'abcdefg\th'\n"));
+    }
+
+    @Test
+    void readsSecretsIndentedWithTabs() throws Exception {
+        assertEquals(
+                List.of(Secret.of("x y")),
+                List.copyOf(readSecrets("\ta: 'x y'\t# mine\n".getBytes(StandardCharsets.UTF_8))
+                        .values()));
     }
 
     @Test

@@ -103,7 +103,7 @@ class SecretsFileIT {
                         "sudo-password: {a: c4n4ry-hunter2}",
                 "sudo-password: \"c4n4ry-hunter2", "Sudo c4n4ry-hunter2: x", "sudo-password: @c4n4ry-hunter2",
                         "sudo-password: a: c4n4ry-hunter2",
-                "sudo-password:\n\tc4n4ry-hunter2", "a: 1\nc4n4ry-hunter2: 1\nc4n4ry-hunter2: 2",
+                "sudo-password:\n\tc4n4ry\thunter2", "a: 1\nc4n4ry-hunter2: 1\nc4n4ry-hunter2: 2",
                         "a: !c4n4ry-hunter2:x{} y", "sudo-password: ~\n# c4n4ry-hunter2",
                 "sudo-password: `c4n4ry-hunter2", "- c4n4ry-hunter2\n", "a: \u0007 c4n4ry-hunter2", ""
             })

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.adapter.storage;
+package dev.hearth.adapter;
 
 import dev.hearth.support.TextFile;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.yaml.snakeyaml.representer.Representer;
  *
  * <p>Duplicate keys are rejected because one of the values would be lost silently.
  */
-final class YamlTree {
+public final class YamlTree {
     private static final Pattern END_MARKER = Pattern.compile("(---|\\.\\.\\.)([ \\t]+#.*|\\s*)");
 
     /**
@@ -47,11 +47,11 @@ final class YamlTree {
      * @throws IOException if the file cannot be read
      * @throws YamlReadException if it is too large or is not a single YAML mapping
      */
-    static MappingNode read(Path file) throws IOException, YamlReadException {
+    public static MappingNode read(Path file) throws IOException, YamlReadException {
         return parse(readText(file));
     }
 
-    static String readText(Path file) throws IOException, YamlReadException {
+    public static String readText(Path file) throws IOException, YamlReadException {
         try {
             return TextFile.read(file).text();
         } catch (TextFile.TooLargeException e) {
@@ -60,15 +60,15 @@ final class YamlTree {
     }
 
     /** Parses a mapping for reading. Aliases and merge keys are expanded. */
-    static MappingNode parse(String text) throws YamlReadException {
+    public static MappingNode parse(String text) throws YamlReadException {
         return (MappingNode) new YamlAliasExpander().expand(compose(text, false), 1);
     }
 
     /**
      * Parses a mapping with its comments, so that it can be edited and printed. Aliases are rejected, because editing a
-     * shared node would change every place that refers to it. See {@link MaskedAliases}.
+     * shared node would change every place that refers to it.
      */
-    static MappingNode parseForEditing(String text) throws YamlReadException {
+    public static MappingNode parseForEditing(String text) throws YamlReadException {
         List<AliasEvent> aliases = findAliases(text);
         if (!aliases.isEmpty()) {
             throw new YamlReadException(
@@ -80,7 +80,7 @@ final class YamlTree {
     }
 
     /** Returns the aliases in the text, and checks its syntax and nesting depth. */
-    static List<AliasEvent> findAliases(String text) throws YamlReadException {
+    public static List<AliasEvent> findAliases(String text) throws YamlReadException {
         List<AliasEvent> aliases = new ArrayList<>();
         int depth = 0;
         try {
@@ -102,7 +102,7 @@ final class YamlTree {
     /**
      * Removes the document markers after the last value. YAML would read a trailing {@code ---} as a second document.
      */
-    static String withoutEndMarkers(String text) {
+    public static String withoutEndMarkers(String text) {
         List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
         for (int i = lines.size() - 1; i >= 0; i--) {
             String line = lines.get(i);
@@ -119,7 +119,7 @@ final class YamlTree {
     }
 
     /** Parses a mapping without checking its keys or expanding its aliases. */
-    static MappingNode compose(String text, boolean keepComments) throws YamlReadException {
+    public static MappingNode compose(String text, boolean keepComments) throws YamlReadException {
         findAliases(text);
         try {
             Node root = newYaml(keepComments).compose(new StringReader(withoutEndMarkers(text)));
@@ -134,14 +134,14 @@ final class YamlTree {
         }
     }
 
-    static String toYaml(Node node) {
+    public static String toYaml(Node node) {
         StringWriter text = new StringWriter();
         newYaml(true).serialize(node, text);
         return text.toString().replaceFirst("^\uFEFF", "");
     }
 
     /** Returns the name of the node's type for error messages. */
-    static String typeName(Node node) {
+    public static String typeName(Node node) {
         return switch (node.getNodeId()) {
             case sequence -> "list";
             case mapping -> "mapping";
@@ -149,11 +149,11 @@ final class YamlTree {
         };
     }
 
-    static boolean isNull(Node node) {
+    public static boolean isNull(Node node) {
         return node instanceof ScalarNode && node.getTag().equals(Tag.NULL);
     }
 
-    static String key(NodeTuple tuple) {
+    public static String key(NodeTuple tuple) {
         return ((ScalarNode) tuple.getKeyNode()).getValue();
     }
 

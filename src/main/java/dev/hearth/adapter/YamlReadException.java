@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.adapter.storage;
+package dev.hearth.adapter;
 
 import dev.hearth.support.TextFile;
 import java.io.IOException;
@@ -21,12 +21,12 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * Signals that text cannot be read as YAML, with the reason and location. The message may quote the text, so code that
  * reads secrets must report only the location.
  */
-final class YamlReadException extends Exception {
+public final class YamlReadException extends Exception {
     private static final long serialVersionUID = 1L;
     private final String code;
     private final transient @Nullable Mark mark;
 
-    YamlReadException(String reason, @Nullable Mark mark) {
+    public YamlReadException(String reason, @Nullable Mark mark) {
         this(reason, "", mark);
     }
 
@@ -36,14 +36,14 @@ final class YamlReadException extends Exception {
      * @param code selects the problem's message, such as {@code missing}, {@code large} or {@code tab}; empty for the
      *     default
      */
-    YamlReadException(String reason, String code, @Nullable Mark mark) {
+    public YamlReadException(String reason, String code, @Nullable Mark mark) {
         super(reason);
         this.code = code;
         this.mark = mark;
     }
 
     /** Creates the exception for a file that cannot be opened. */
-    static YamlReadException of(Path file, IOException cause) {
+    public static YamlReadException of(Path file, IOException cause) {
         if (cause instanceof TextFile.TooLargeException) {
             return new YamlReadException(String.valueOf(cause.getMessage()), "large", null);
         }
@@ -54,7 +54,7 @@ final class YamlReadException extends Exception {
     }
 
     /** Converts SnakeYAML's exception, without the snippet that it includes in its message. */
-    static YamlReadException of(YAMLException cause) {
+    public static YamlReadException of(YAMLException cause) {
         if (cause instanceof MarkedYAMLException marked) {
             String message = Objects.requireNonNullElse(marked.getProblem(), "not YAML");
             String code = message.contains("(TAB)") ? "tab" : message.contains("escape") ? "escape" : "";
@@ -68,21 +68,21 @@ final class YamlReadException extends Exception {
     }
 
     /** Returns the code that selects the problem's message. */
-    String code() {
+    public String code() {
         return code;
     }
 
     /** Returns the line number, starting at 1. */
-    Optional<Integer> line() {
+    public Optional<Integer> line() {
         return Optional.ofNullable(mark).map(position -> position.getLine() + 1);
     }
 
     /** Returns the column number, starting at 1. */
-    Optional<Integer> column() {
+    public Optional<Integer> column() {
         return Optional.ofNullable(mark).map(position -> position.getColumn() + 1);
     }
 
-    String reason() {
+    public String reason() {
         return String.valueOf(getMessage());
     }
 
@@ -90,7 +90,7 @@ final class YamlReadException extends Exception {
      * Returns the problem arguments {@code file}, {@code place} (as file:line:column), {@code line}, {@code column} and
      * {@code code}.
      */
-    Map<String, String> problemArgs(String file) {
+    public Map<String, String> problemArgs(String file) {
         Map<String, String> args = new TreeMap<>(Map.of("file", file));
         args.put(
                 "place",

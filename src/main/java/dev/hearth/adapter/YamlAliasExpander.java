@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.adapter.storage;
+package dev.hearth.adapter;
 
 import dev.hearth.support.TextFile;
 import java.util.ArrayList;
@@ -34,6 +34,15 @@ final class YamlAliasExpander {
                     + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
             if (remaining < 0 || depth > YamlTree.MAX_DEPTH) {
                 throw new YamlReadException("aliases (*) expand too far", "aliases", node.getStartMark());
+            }
+            // SnakeYAML would print a shared node as an alias again.
+            if (node instanceof ScalarNode scalar) {
+                return new ScalarNode(
+                        scalar.getTag(),
+                        scalar.getValue(),
+                        scalar.getStartMark(),
+                        scalar.getEndMark(),
+                        scalar.getScalarStyle());
             }
         }
         if (node instanceof SequenceNode list) {
