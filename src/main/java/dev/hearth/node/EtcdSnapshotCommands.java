@@ -15,7 +15,7 @@ public final class EtcdSnapshotCommands {
             echo survey=1
             for f in "$1"/*; do
               case $f in *.part) continue ;; esac
-              [ -f "$f" ] && echo "snapshot=$(stat -c '%s %Y' "$f") $(basename "$f")"
+              [ -f "$f" ] && s=$(stat -c '%s %Y' "$f") && echo "snapshot=$s $(basename "$f")"
             done
             d=$2
             n=$d/etcd/member/snap/db

@@ -32,7 +32,7 @@ final class EtcdSnapshotListParser {
      * @param fields the size and the modification time
      */
     private static Optional<EtcdSnapshot> parseEntry(String node, String name, String[] fields) {
-        return fields.length > 1 && fields[0].matches("[0-9]{1,18}") && fields[1].matches("[0-9]{1,12}")
+        return fields.length > 1
                 ? Optional.of(new EtcdSnapshot(
                         node, name, Long.parseLong(fields[0]), Instant.ofEpochSecond(Long.parseLong(fields[1]))))
                 : Optional.empty();

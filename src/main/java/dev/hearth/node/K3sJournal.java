@@ -3,6 +3,7 @@ package dev.hearth.node;
 
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,10 +79,14 @@ public final class K3sJournal {
     }
 
     /** Parses the output of {@link NodeCommands#readJournal}. Ages use the node's own clock, which may be wrong. */
-    public static K3sJournal parse(String node, String output) {
+    public static K3sJournal parse(String node, String output) throws ProblemException {
         Matcher now = NOW.matcher(output);
         if (!now.find()) {
-            return new K3sJournal(node, List.of());
+            // Only the last line is shown, because journal lines may contain a token.
+            throw ScriptOutput.unreadable(
+                    node,
+                    TOKEN.matcher(output.lines().reduce("", (earlier, later) -> later))
+                            .replaceAll("***"));
         }
         long nowSeconds = Long.parseLong(now.group(1));
         return new K3sJournal(

@@ -40,9 +40,12 @@ public record K3sProcessInfo(
 
     static K3sProcessInfo parse(String node, String output) throws ProblemException {
         ScriptOutput values = ScriptOutput.parse(node, output);
+        if (values.all("started").contains("")) {
+            throw ScriptOutput.unreadable(node, "started=");
+        }
         Map<String, Long> modifiedAt = new TreeMap<>();
         values.fields("written").stream()
-                .filter(fields -> fields.length == 2 && fields[0].matches("[0-9]{1,18}"))
+                .filter(fields -> fields.length == 2)
                 .forEach(fields -> modifiedAt.put(fields[1], Long.valueOf(fields[0])));
         Matcher arguments = ARGUMENTS.matcher(values.first("exec").orElse(""));
         K3sFlags commandLineFlags = arguments.find()

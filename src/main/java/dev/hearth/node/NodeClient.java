@@ -67,17 +67,19 @@ public final class NodeClient {
 
     /** Returns the SHA-256 of a file, or empty if it does not exist. */
     public Optional<String> fileChecksum(String path) throws ProblemException, InterruptedException {
-        return runIfFileExists(NodeCommands.fileChecksum(path)).map(String::strip);
+        return requireFormat(runIfFileExists(NodeCommands.fileChecksum(path)), ValueFormats.SHA256);
     }
 
     /** Returns a value that identifies a file until its next write, or empty if it does not exist. */
     public Optional<String> fileStamp(String path) throws ProblemException, InterruptedException {
-        return runIfFileExists(NodeCommands.fileStamp(path)).map(String::strip);
+        return requireFormat(runIfFileExists(NodeCommands.fileStamp(path)), ValueFormats.FILE_STAMP);
     }
 
-    /** Returns the version of the k3s binary, or empty if it is not installed. */
+    /** Returns the version of the k3s binary, or empty if it is not installed or does not run. */
     public Optional<String> k3sVersion() throws ProblemException, InterruptedException {
-        return runIfFileExists(NodeCommands.k3sVersion()).map(String::strip).filter(version -> !version.isEmpty());
+        return requireFormat(
+                runIfFileExists(NodeCommands.k3sVersion()).filter(version -> !version.isBlank()),
+                ValueFormats.K3S_VERSION);
     }
 
     public void writeFile(String path, String mode, Secret content) throws ProblemException, InterruptedException {
@@ -94,7 +96,8 @@ public final class NodeClient {
     }
 
     public SystemdUnitState unitState(String unit) throws ProblemException, InterruptedException {
-        return SystemdUnitState.parse(runChecked(NodeCommands.unitState(unit)).stdout());
+        return SystemdUnitState.parse(
+                node, runChecked(NodeCommands.unitState(unit)).stdout());
     }
 
     public K3sProcessInfo k3sProcess(String unit) throws ProblemException, InterruptedException {
@@ -138,11 +141,8 @@ public final class NodeClient {
 
     /** Returns the MAC address that responds for an IP on the node's LAN. */
     public Optional<String> resolveMac(Ipv4 address) throws ProblemException, InterruptedException {
-        String mac = runChecked(NodeCommands.resolveMac(address)).stdout().strip();
-        if (!mac.isEmpty() && !NodeFacts.isMac(mac)) {
-            throw ScriptOutput.unreadable(node, mac);
-        }
-        return Optional.of(mac).filter(found -> !found.isEmpty());
+        String mac = runChecked(NodeCommands.resolveMac(address)).stdout();
+        return mac.isBlank() ? Optional.empty() : Optional.of(requireFormat(mac, ValueFormats.MAC));
     }
 
     /** Tries to acquire the {@link RunLock} on this node. Returns the current holder if the lock is already held. */
@@ -165,12 +165,12 @@ public final class NodeClient {
         if (result.exitCode() != RunLockCommands.EXIT_LOCKED) {
             throw commandFailure(command, result);
         }
-        return Optional.of(RunLockHolder.parse(result.stdout()));
+        return Optional.of(RunLockHolder.parse(node, result.stdout()));
     }
 
     /** Returns the boot ID, which changes with every boot. */
     public String bootId() throws ProblemException, InterruptedException {
-        return runChecked(RunLockCommands.bootId()).stdout().strip();
+        return requireFormat(runChecked(RunLockCommands.bootId()).stdout(), "\\S+");
     }
 
     /** Records a heartbeat and returns whether the run still holds the lock. */
@@ -205,6 +205,18 @@ public final class NodeClient {
             throw commandFailure(command, result);
         }
         return Optional.of(result.stdout());
+    }
+
+    private Optional<String> requireFormat(Optional<String> output, String format) throws ProblemException {
+        return output.isEmpty() ? output : Optional.of(requireFormat(output.get(), format));
+    }
+
+    private String requireFormat(String output, String format) throws ProblemException {
+        String value = output.strip();
+        if (!value.matches(format)) {
+            throw ScriptOutput.unreadable(node, value);
+        }
+        return value;
     }
 
     private ProblemException commandFailure(RemoteCommand command, CommandResult result) {

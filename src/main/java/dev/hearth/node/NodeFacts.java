@@ -48,8 +48,8 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
                         fields[0], address, Integer.parseInt(parts[1]), fields[2].equals("dynamic")));
     }
 
-    static boolean isMac(String text) {
-        return text.matches("[0-9a-f]{2}(:[0-9a-f]{2}){5}");
+    private static boolean isMac(String text) {
+        return text.matches(ValueFormats.MAC);
     }
 
     /**

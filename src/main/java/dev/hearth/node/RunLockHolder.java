@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
+import dev.hearth.domain.problem.ProblemException;
 import java.time.Duration;
 
 /**
@@ -16,11 +17,13 @@ public record RunLockHolder(RunLock lock, Duration sinceHeartbeat) {
     public static final Duration STALE_AFTER = Duration.ofSeconds(60);
 
     /** Parses the output of {@link RunLockCommands#acquire}. An unreadable lock counts as held. */
-    static RunLockHolder parse(String output) {
+    static RunLockHolder parse(String node, String output) throws ProblemException {
         String firstLine = output.lines().findFirst().orElse("");
-        Duration sinceHeartbeat = firstLine.matches("quiet=[0-9]{1,9}")
-                ? Duration.ofSeconds(Long.parseLong(firstLine.substring(6)))
-                : Duration.ZERO;
+        if (!firstLine.matches("quiet=-?[0-9]{1,12}")) {
+            throw ScriptOutput.unreadable(node, firstLine);
+        }
+        // The age is negative if the server's clock was set back.
+        Duration sinceHeartbeat = Duration.ofSeconds(Math.max(0, Long.parseLong(firstLine.substring(6))));
         return new RunLockHolder(RunLock.parse(output).orElseGet(RunLock::unreadable), sinceHeartbeat);
     }
 

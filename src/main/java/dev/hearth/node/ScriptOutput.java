@@ -13,20 +13,22 @@ import java.util.TreeMap;
 
 /**
  * The {@code key=value} output of a node script, with values in their original order. Parsing is strict: truncated or
- * unexpected output is a problem.
+ * unexpected output is a problem, and only values that match their {@link ValueFormats} are returned.
  */
 public final class ScriptOutput {
     private final Map<String, List<String>> values;
+    private final Map<String, String> unexpected;
 
-    private ScriptOutput(Map<String, List<String>> values) {
+    private ScriptOutput(Map<String, List<String>> values, Map<String, String> unexpected) {
         this.values = values;
+        this.unexpected = unexpected;
     }
 
     /**
      * Parses the output of a script.
      *
-     * @throws ProblemException SURVEY_UNREADABLE if anything else was printed (for example by .bashrc) or the end
-     *     marker is missing
+     * @throws ProblemException SURVEY_UNREADABLE if anything else was printed, the end marker is missing, or an
+     *     essential value is malformed
      */
     public static ScriptOutput parse(String node, String output) throws ProblemException {
         List<String> lines = output.lines().toList();
@@ -37,23 +39,39 @@ public final class ScriptOutput {
             throw unreadable(node, lines.getLast());
         }
         Map<String, List<String>> values = new TreeMap<>();
+        Map<String, String> unexpected = new TreeMap<>();
         for (String line : lines.subList(1, lines.size() - 1)) {
             int equals = line.indexOf('=');
             if (equals < 1 || !line.substring(0, equals).matches("[a-z0-9.-]+")) {
                 throw unreadable(node, line);
             }
-            values.computeIfAbsent(line.substring(0, equals), key -> new ArrayList<>())
-                    .add(line.substring(equals + 1).strip());
+            String key = line.substring(0, equals);
+            String value = line.substring(equals + 1).strip();
+            if (ValueFormats.isValid(key, value)) {
+                values.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
+            } else if (ValueFormats.isEssential(key)) {
+                throw unreadable(node, line);
+            } else {
+                unexpected.putIfAbsent(key, line);
+            }
         }
-        return new ScriptOutput(values);
+        return new ScriptOutput(values, unexpected);
     }
 
-    static ProblemException unreadable(String node, String line) {
-        return Problem.blocking(
-                        ProblemCode.SURVEY_UNREADABLE,
-                        Map.of("node", node, "found", line.length() > 200 ? line.substring(0, 200) : line))
-                .withRetry(RetryHint.AFTER_FIX)
-                .asException();
+    static ProblemException unreadable(String node, String text) {
+        return unreadableProblem(node, text).asException();
+    }
+
+    /** Returns the problem that shows unexpected output, or a key without its value, as the node printed it. */
+    public static Problem unreadableProblem(String node, String text) {
+        String found = text.isBlank() ? "\"\"" : text.substring(0, Math.min(200, text.length()));
+        return Problem.blocking(ProblemCode.SURVEY_UNREADABLE, Map.of("node", node, "found", found))
+                .withRetry(RetryHint.AFTER_FIX);
+    }
+
+    /** Returns the first line of a key whose value was left out because it is malformed. */
+    public Optional<String> findUnexpectedLine(String key) {
+        return Optional.ofNullable(unexpected.get(key));
     }
 
     /** Returns the first value of a key, or empty if it is missing or blank. */
@@ -74,6 +92,8 @@ public final class ScriptOutput {
 
     /** Returns the value of a key as a number, or empty if it is not one. */
     public Optional<Double> number(String key) {
-        return first(key).filter(value -> value.matches("[0-9]+([.][0-9]+)?")).map(Double::valueOf);
+        return first(key)
+                .filter(value -> value.matches("[0-9]+([.][0-9]+)?(e-[0-9]+)?"))
+                .map(Double::valueOf);
     }
 }

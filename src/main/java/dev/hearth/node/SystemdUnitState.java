@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
+import dev.hearth.domain.problem.ProblemException;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state of a systemd unit as reported by {@code systemctl show} (org.freedesktop.systemd1(5)).
@@ -14,20 +16,28 @@ import java.util.stream.Collectors;
  * @param restarts how often systemd restarted it since it was last started manually
  */
 public record SystemdUnitState(boolean loaded, boolean enabled, String activeState, String subState, int restarts) {
-    public static SystemdUnitState parse(String show) {
+    static SystemdUnitState parse(String node, String show) throws ProblemException {
         Map<String, String> values = show.lines()
                 .filter(line -> line.indexOf('=') > 0)
                 .collect(Collectors.toMap(
                         line -> line.substring(0, line.indexOf('=')),
                         line -> line.substring(line.indexOf('=') + 1),
                         (first, second) -> second));
+        String loadState = values.getOrDefault("LoadState", "");
+        String activeState = values.getOrDefault("ActiveState", "");
+        String subState = values.getOrDefault("SubState", "");
+        // systemd has counted restarts since version 235.
         String restarts = values.getOrDefault("NRestarts", "0");
+        if (!Stream.of(loadState, activeState, subState).allMatch(state -> state.matches("[a-z-]+"))
+                || !restarts.matches("[0-9]{1,9}")) {
+            throw ScriptOutput.unreadable(node, show.strip());
+        }
         return new SystemdUnitState(
-                "loaded".equals(values.get("LoadState")),
+                loadState.equals("loaded"),
                 "enabled".equals(values.get("UnitFileState")),
-                values.getOrDefault("ActiveState", "unknown"),
-                values.getOrDefault("SubState", "unknown"),
-                restarts.matches("[0-9]{1,9}") ? Integer.parseInt(restarts) : 0);
+                activeState,
+                subState,
+                Integer.parseInt(restarts));
     }
 
     public boolean isRunning() {

@@ -48,7 +48,7 @@ final class ClusterRouteCheck {
                 routes.stream()
                         .filter(route -> !route.table().equals(MAIN) && rule.looksUp(route.table()))
                         .filter(route -> route.diverts(network, routes))
-                        .filter(route -> !route.isDefault() || rule.appliesToAllSenders())
+                        .filter(route -> !route.isDefault() || rule.appliesToPods())
                         .forEach(route -> (route.isDefault() ? tunnels : overlapping).add(route.describe()));
             }
         }
@@ -135,9 +135,18 @@ final class ClusterRouteCheck {
                     || (valueOf("from").orElse("all").equals("all") && Collections.disjoint(words, SELECTORS));
         }
 
-        boolean rejects() {
+        /** Source routing for a network such as 10.0.0.0/8 also captures the traffic of pods. */
+        boolean appliesToPods() {
             return appliesToAllSenders()
-                    && !Collections.disjoint(words, List.of("blackhole", "unreachable", "prohibit"));
+                    || (Collections.disjoint(words, SELECTORS)
+                            && valueOf("from")
+                                    .flatMap(ClusterRouteCheck::parsePrefix)
+                                    .filter(AddressPlan.PODS::overlaps)
+                                    .isPresent());
+        }
+
+        boolean rejects() {
+            return appliesToPods() && !Collections.disjoint(words, List.of("blackhole", "unreachable", "prohibit"));
         }
 
         private Optional<String> valueOf(String keyword) {

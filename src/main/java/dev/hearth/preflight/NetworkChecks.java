@@ -43,7 +43,7 @@ final class NetworkChecks {
             new NodeCheck("net.wifi", NetworkChecks::checkWireless),
             new NodeCheck("net.cidr", ClusterRouteCheck::check),
             new NodeCheck("net.resolv", NetworkChecks::checkDnsServers),
-            new NodeCheck("net.ports", NetworkChecks::checkPortsFree),
+            new NodeCheck("net.ports", NetworkChecks::checkPortsFree).requiring("net.port"),
             new NodeCheck("net.fw", NetworkChecks::checkFirewall),
             new NodeCheck("net.out", NetworkChecks::checkInternetAccess));
 

@@ -17,4 +17,10 @@ record NodeCheck(String id, Function<SurveyedNode, CheckResult> evaluator) {
         return new NodeCheck(
                 id, node -> node.isClusterMember() ? evaluator.apply(node).asInformational() : evaluator.apply(node));
     }
+
+    /** Returns this check, but with the result "not checked" for a node that did not report the key. */
+    NodeCheck requiring(String key) {
+        return new NodeCheck(
+                id, node -> node.survey().first(key).isEmpty() ? CheckResult.notChecked() : evaluator.apply(node));
+    }
 }

@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.ScriptOutput;
+import dev.hearth.port.Preflight.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,11 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
                                 && other.facts().addresses().stream()
                                         .anyMatch(assigned -> assigned.address()
                                                 .equals(node.spec().addresses().vip())));
+    }
+
+    Finding toFinding(String check, CheckResult result) {
+        Finding finding = result.toFinding(check, source.node().name());
+        return survey.map(output -> UnexpectedValues.showIn(finding, output)).orElse(finding);
     }
 
     private static String vip(SurveyedNode node) {

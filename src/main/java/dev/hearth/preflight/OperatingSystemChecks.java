@@ -28,26 +28,28 @@ final class OperatingSystemChecks {
             "arch",
             "amzn");
 
-    private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)(?:\\.(\\d+))?.*");
+    private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9}))?.*");
     private static final List<String> REQUIRED_CGROUP_CONTROLLERS = List.of("cpu", "cpuset", "memory");
 
-    static final NodeCheck READ_ONLY = new NodeCheck("os.rofs", OperatingSystemChecks::checkReadOnlyFileSystem);
+    static final NodeCheck READ_ONLY =
+            new NodeCheck("os.rofs", OperatingSystemChecks::checkReadOnlyFileSystem).requiring("os.readonly");
     static final List<NodeCheck> ALL = List.of(
             new NodeCheck("sudo.path", OperatingSystemChecks::checkSudoPath),
-            new NodeCheck("os.supported", OperatingSystemChecks::checkDistribution),
-            new NodeCheck("os.arch", OperatingSystemChecks::checkArchitecture),
-            new NodeCheck("os.init", OperatingSystemChecks::checkInitSystem),
-            NodeCheck.forNewNodes("os.virt", OperatingSystemChecks::checkVirtualization),
+            new NodeCheck("os.supported", OperatingSystemChecks::checkDistribution).requiring("os.system"),
+            new NodeCheck("os.arch", OperatingSystemChecks::checkArchitecture).requiring("os.machine"),
+            new NodeCheck("os.init", OperatingSystemChecks::checkInitSystem).requiring("os.init"),
+            NodeCheck.forNewNodes("os.virt", OperatingSystemChecks::checkVirtualization)
+                    .requiring("os.virt"),
             READ_ONLY,
-            new NodeCheck("os.kernel", OperatingSystemChecks::checkKernelVersion),
+            new NodeCheck("os.kernel", OperatingSystemChecks::checkKernelVersion).requiring("os.kernel"),
             new NodeCheck("os.kconfig", OperatingSystemChecks::checkKernelOptions),
-            new NodeCheck("os.modules", OperatingSystemChecks::checkKernelModules),
-            new NodeCheck("os.cgroup", OperatingSystemChecks::checkCgroups),
+            new NodeCheck("os.modules", OperatingSystemChecks::checkKernelModules).requiring("os.module"),
+            new NodeCheck("os.cgroup", OperatingSystemChecks::checkCgroups).requiring("os.controllers"),
             new NodeCheck("os.iptables", OperatingSystemChecks::checkIptables),
             new NodeCheck("os.selinux", OperatingSystemChecks::checkSelinux),
             new NodeCheck("os.apparmor", OperatingSystemChecks::checkAppArmor),
             new NodeCheck("os.sysctl", OperatingSystemChecks::checkSysctls),
-            new NodeCheck("os.swap", OperatingSystemChecks::checkSwap),
+            new NodeCheck("os.swap", OperatingSystemChecks::checkSwap).requiring("os.swap"),
             new NodeCheck("os.nm", OperatingSystemChecks::checkNetworkManager),
             NodeCheck.forNewNodes("os.dpkg", OperatingSystemChecks::checkPackageManagerLock),
             NodeCheck.forNewNodes("os.reboot", OperatingSystemChecks::checkPendingReboot),
@@ -57,11 +59,9 @@ final class OperatingSystemChecks {
 
     private static CheckResult checkDistribution(SurveyedNode node) {
         String name = node.survey().first("os.name").orElse("?");
-        if (!node.survey().first("os.system").orElse("").equals("Linux")) {
-            return CheckResult.blocking(
-                    ProblemCode.PREFLIGHT_NOT_LINUX,
-                    node.survey().first("os.system").orElse("?"),
-                    "Linux");
+        String system = node.survey().first("os.system").orElseThrow();
+        if (!system.equals("Linux")) {
+            return CheckResult.blocking(ProblemCode.PREFLIGHT_NOT_LINUX, system, "Linux");
         }
         return KNOWN_DISTRIBUTIONS.contains(node.survey().first("os.id").orElse(""))
                 ? CheckResult.ok(name)
@@ -69,22 +69,25 @@ final class OperatingSystemChecks {
     }
 
     private static CheckResult checkArchitecture(SurveyedNode node) {
-        String machine = node.survey().first("os.machine").orElse("?");
-        String bits = node.survey().first("os.bits").orElse("64");
-        return node.facts().arch().isPresent() && bits.equals("64")
+        String machine = node.survey().first("os.machine").orElseThrow();
+        Optional<String> bits = node.survey().first("os.bits");
+        return node.facts().arch().isPresent() && !bits.equals(Optional.of("32"))
                 ? CheckResult.ok(machine)
-                : CheckResult.blocking(ProblemCode.PREFLIGHT_ARCH, machine + ", " + bits + " bit", "x86_64, aarch64");
+                : CheckResult.blocking(
+                        ProblemCode.PREFLIGHT_ARCH,
+                        machine + bits.map(width -> ", " + width + " bit").orElse(""),
+                        "x86_64, aarch64");
     }
 
     private static CheckResult checkInitSystem(SurveyedNode node) {
-        String init = node.survey().first("os.init").orElse("?");
+        String init = node.survey().first("os.init").orElseThrow();
         return init.equals("systemd")
                 ? CheckResult.ok(init)
                 : CheckResult.blocking(ProblemCode.PREFLIGHT_INIT, init, "systemd");
     }
 
     private static CheckResult checkVirtualization(SurveyedNode node) {
-        String virt = node.survey().first("os.virt").orElse("none");
+        String virt = node.survey().first("os.virt").orElseThrow();
         if (!Set.of("lxc", "lxc-libvirt", "openvz", "docker", "podman", "wsl", "systemd-nspawn")
                 .contains(virt)) {
             return CheckResult.ok(virt);
@@ -99,14 +102,14 @@ final class OperatingSystemChecks {
     }
 
     private static CheckResult checkReadOnlyFileSystem(SurveyedNode node) {
-        String folder = node.survey().first("os.readonly").orElse("no");
+        String folder = node.survey().first("os.readonly").orElseThrow();
         return folder.equals("no")
                 ? CheckResult.ok("rw")
                 : CheckResult.blocking(ProblemCode.PREFLIGHT_READ_ONLY, folder, "rw");
     }
 
     private static CheckResult checkKernelVersion(SurveyedNode node) {
-        String kernel = node.survey().first("os.kernel").orElse("?");
+        String kernel = node.survey().first("os.kernel").orElseThrow();
         return isAtLeast(kernel, 5, 4)
                 ? CheckResult.ok(kernel)
                 : CheckResult.shouldFix(ProblemCode.PREFLIGHT_KERNEL_OLD, kernel, "5.4");
@@ -228,7 +231,7 @@ final class OperatingSystemChecks {
     }
 
     private static CheckResult checkSwap(SurveyedNode node) {
-        return node.survey().number("os.swap").orElse(0.0) > 0
+        return node.survey().number("os.swap").orElseThrow() > 0
                 ? CheckResult.info(ProblemCode.PREFLIGHT_SWAP, "on")
                 : CheckResult.ok("off");
     }

@@ -102,21 +102,11 @@ public final class SshPreflight implements Preflight {
         List<NodeConnectivity> connectivity = surveyedNodes.size() > 1 ? probeConnectivity(surveyedNodes) : List.of();
         if (surveyedNodes.size() > 1) {
             for (NodeConnectivity nodeConnectivity : connectivity) {
-                findings.add(nodeConnectivity
-                        .checkPorts()
-                        .toFinding(
-                                "net.mesh.ports",
-                                nodeConnectivity.source().node().name()));
+                findings.add(nodeConnectivity.toFinding("net.mesh.ports", nodeConnectivity.checkPorts()));
                 if (NodeConnectivity.isJoining(nodeConnectivity.source(), surveyedNodes)) {
-                    findings.add(nodeConnectivity
-                            .checkVipReachable()
-                            .toFinding(
-                                    "add.api", nodeConnectivity.source().node().name()));
+                    findings.add(nodeConnectivity.toFinding("add.api", nodeConnectivity.checkVipReachable()));
                 }
-                findings.add(nodeConnectivity
-                        .checkPathMtu(connectivity)
-                        .toFinding(
-                                "net.mtu.path", nodeConnectivity.source().node().name()));
+                findings.add(nodeConnectivity.toFinding("net.mtu.path", nodeConnectivity.checkPathMtu(connectivity)));
             }
         }
         RemediationOffers offers = RemediationOffers.collect(surveyedNodes, connectivity, findings, hosts);
@@ -159,7 +149,10 @@ public final class SshPreflight implements Preflight {
             Instant start = clock.instant();
             NodeFacts facts =
                     shell.collectFacts(spec.addresses().vip(), addressesToPing(spec, node), registryUrls(spec));
-            double nodeTime = facts.raw().number("time.now").orElse(start.toEpochMilli() / 1000.0);
+            double nodeTime = facts.raw()
+                    .number("time.now")
+                    .orElseThrow(() -> ScriptOutput.unreadableProblem(node.name(), "time.now=")
+                            .asException());
             Duration offset = Duration.ofMillis(Math.round(nodeTime * 1000) - start.toEpochMilli());
             return new Reachable(new SurveyedNode(
                     spec, node, facts, new NodeClockOffset(offset, Duration.between(start, clock.instant()))));

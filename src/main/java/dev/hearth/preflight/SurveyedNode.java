@@ -52,7 +52,8 @@ record SurveyedNode(
      * those nodes.
      */
     Finding toFinding(String check, CheckResult result) {
-        return (node.adopted() ? result.asInformational() : result).toFinding(check, node.name());
+        return UnexpectedValues.showIn(
+                (node.adopted() ? result.asInformational() : result).toFinding(check, node.name()), survey());
     }
 
     /**

@@ -26,12 +26,12 @@ class K3sJournalTest {
         }
     }
 
-    private K3sJournal journal() {
+    private K3sJournal journal() throws Exception {
         return K3sJournal.parse("node2", output + "now=" + NOW + "\n");
     }
 
     @Test
-    void showsUnrecognizedErrorRawOnceItHasLasted() {
+    void showsUnrecognizedErrorRawOnceItHasLasted() throws Exception {
         log(UNKNOWN, 16, 9);
         assertEquals(Optional.empty(), journal().findRepeatingError());
         log(UNKNOWN, 1);
@@ -41,7 +41,7 @@ class K3sJournalTest {
     }
 
     @Test
-    void prefersRecognizedErrorThatRepeats() {
+    void prefersRecognizedErrorThatRepeats() throws Exception {
         log(UNKNOWN, 30, 20, 10);
         log(DISK_FULL, 8);
         assertEquals(
@@ -54,7 +54,7 @@ class K3sJournalTest {
     }
 
     @Test
-    void doesNotMistakeInotifyLimitForFullDisk() {
+    void doesNotMistakeInotifyLimitForFullDisk() throws Exception {
         log("level=fatal msg=\"inotify_add_watch /sys/fs/cgroup: no space left on device\"", 1);
         assertEquals(
                 ProblemCode.K3S_REPEATING_ERROR,
@@ -62,20 +62,20 @@ class K3sJournalTest {
     }
 
     @Test
-    void ignoresErrorThatHasStopped() {
+    void ignoresErrorThatHasStopped() throws Exception {
         log(DISK_FULL, 45, 35, 25);
         assertEquals(Optional.empty(), journal().findRepeatingError());
         assertEquals(Optional.empty(), journal().within(Duration.ofSeconds(20)).findKnownError());
     }
 
     @Test
-    void ignoresLinesFromBeforeClockWasSetBack() {
+    void ignoresLinesFromBeforeClockWasSetBack() throws Exception {
         log(DISK_FULL, -400, -410);
         assertEquals(Optional.empty(), journal().findKnownError());
     }
 
     @Test
-    void reportsExitMessageWithoutToken() {
+    void reportsExitMessageWithoutToken() throws Exception {
         log("level=fatal msg=\"invalid value K10" + "ab".repeat(32) + "::server:canary\"", 3);
         log("k3s.service: Main process exited, code=exited, status=1/FAILURE", 3);
         assertEquals(
@@ -96,7 +96,7 @@ class K3sJournalTest {
                 "E0115 08:00:00.1 812 memcache.go:287] couldn't get resource list for metrics.k8s.io/v1beta1",
                 "E0115 08:00:00.1 812 authentication.go:73] \"Unable to authenticate the request\" err=\"x509: certificate has expired or is not yet valid\""
             })
-    void ignoresNoiseOfHealthyStart(String line) {
+    void ignoresNoiseOfHealthyStart(String line) throws Exception {
         log(line, 40, 30, 20, 10, 0);
         assertEquals(Optional.empty(), journal().findRepeatingError());
     }

@@ -26,10 +26,12 @@ class NodeOutputParsingTest {
                 "loaded|enabled|failed|failed|5|false|false"
             })
     void parsesSystemdUnitState(
-            String load, String file, String active, String sub, int restarts, boolean running, boolean started) {
-        SystemdUnitState state =
-                SystemdUnitState.parse("LoadState=" + load + "\nUnitFileState=" + (file == null ? "" : file)
-                        + "\nActiveState=" + active + "\nSubState=" + sub + "\nNRestarts=" + restarts + "\n");
+            String load, String file, String active, String sub, int restarts, boolean running, boolean started)
+            throws Exception {
+        SystemdUnitState state = SystemdUnitState.parse(
+                "node1",
+                "LoadState=" + load + "\nUnitFileState=" + (file == null ? "" : file) + "\nActiveState=" + active
+                        + "\nSubState=" + sub + "\nNRestarts=" + restarts + "\n");
         assertEquals(load.equals("loaded"), state.loaded());
         assertEquals("enabled".equals(file), state.enabled());
         assertEquals(running, state.isRunning());

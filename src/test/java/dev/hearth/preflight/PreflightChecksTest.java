@@ -377,15 +377,6 @@ class PreflightChecksTest {
     }
 
     @Test
-    void ignoresMalformedAddressesAndMacs() throws ProblemException {
-        NodeFacts facts = NodeFacts.parse(
-                "node1",
-                "survey=1\nnet.address=eth0 999.1.1.1/24 static\nnet.neighbour=192.168.5.200 goodbye\nend=ok\n");
-        assertEquals(List.of(), facts.addresses());
-        assertEquals(Optional.empty(), facts.neighborMac(Ipv4.of("192.168.5.200")));
-    }
-
-    @Test
     void healthyNodesHaveNoFindings() throws ProblemException {
         assertEquals(
                 List.of(),
@@ -453,7 +444,7 @@ class PreflightChecksTest {
     @Test
     void reportsReadOnlyFileSystemAndNothingElseWhenTempFileCannotBeCreated() throws Exception {
         StepFixture fixture = StepFixture.withEmptyNodes();
-        fixture.hosts.stub("survey", "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n");
+        fixture.hosts.stub("survey", "survey=1\ntime.now=1800000000\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n");
 
         Report report = new SshPreflight(
                         fixture.hosts, fixture.homelab().network(), fixture::now, any -> SimulatorFixtures.RELEASES)
@@ -478,7 +469,7 @@ class PreflightChecksTest {
     void ignoresOwnK3sOnClusterMember() throws ProblemException {
         String memberLines =
                 "old.config=home\nold.unit=k3s active\nold.data=server\nnet.port=tcp 6443 k3s\nnet.route=10.42.0.0/24 - cni0\nnet.address=eth0 192.168.5.200/32 static";
-        List<Finding> unresolved = findings("os.swap=0", memberLines, Duration.ZERO).stream()
+        List<Finding> unresolved = findings("os.swap=0", "os.swap=0\n" + memberLines, Duration.ZERO).stream()
                 .filter(found -> found.status() != Status.OK)
                 .toList();
         assertEquals(List.of(), unresolved);
@@ -511,7 +502,8 @@ class PreflightChecksTest {
                 ClusterDraftValidator.validate(draft("").withNodes(nodes)).spec());
         List<SurveyedNode> surveyedNodes = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            String cluster = "old.config=home\nold.authority=" + (node.role() == NodeRole.SERVER ? "new" : "old");
+            String cluster =
+                    "old.config=home\nold.authority=" + (node.role() == NodeRole.SERVER ? "a" : "b").repeat(64);
             surveyedNodes.add(new SurveyedNode(
                     spec,
                     node,

@@ -39,7 +39,7 @@ final class FileUpload {
     /** The C library's messages for ENOSPC and EDQUOT. */
     private static final Pattern DISK_FULL_MESSAGE = Pattern.compile("No space left on device|[Dd]isk quota exceeded");
 
-    private static final Pattern FREE_SPACE = Pattern.compile("free=(\\d+)");
+    private static final Pattern FREE_SPACE = Pattern.compile("free=(\\d{1,15})\\b");
 
     /**
      * The arguments are the target ($1), mode ($2), checksum ($3) and size in bytes ($4).
@@ -176,7 +176,7 @@ final class FileUpload {
         if (result.exitCode() == EXIT_NO_SPACE
                 || DISK_FULL_MESSAGE.matcher(result.stderr()).find()) {
             Matcher free = FREE_SPACE.matcher(result.stdout());
-            long bytes = free.find() ? Long.parseLong(free.group(1)) * 1024 : 0;
+            String freeSpace = free.find() ? formatMebibytes(Long.parseLong(free.group(1)) * 1024) : "?";
             return Problem.blocking(
                             ProblemCode.DISK_FULL,
                             Map.of(
@@ -187,7 +187,7 @@ final class FileUpload {
                                     "needed",
                                     formatMebibytes(size),
                                     "free",
-                                    formatMebibytes(bytes)))
+                                    freeSpace))
                     .withDetail(result.stderr().strip());
         }
         return Problem.blocking(

@@ -10,6 +10,7 @@ import dev.hearth.node.ScriptOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Adds missing rules to a node's ufw or firewalld. It never closes a port or changes any other firewall. */
 record FirewallRemediator(Map<String, Ipv4> flannelAddresses) implements Remediator {
@@ -22,11 +23,13 @@ record FirewallRemediator(Map<String, Ipv4> flannelAddresses) implements Remedia
             actions.addAll(UfwRules.addMissing(required, output.all("fw.ufw")));
         }
         if (tools.contains("firewalld")) {
-            actions.addAll(FirewalldRules.addMissing(
-                    required,
-                    output.first("fw.zone").orElse("public"),
-                    output.all("fw.rich"),
-                    output.all("fw.trusted")));
+            Optional<String> zone = output.first("fw.zone").filter(name -> name.matches("\\S+"));
+            if (zone.isEmpty()) {
+                return new RemediationStatus.Unsupported(ScriptOutput.unreadableProblem(
+                        node.name(), "fw.zone=" + output.first("fw.zone").orElse("")));
+            }
+            actions.addAll(
+                    FirewalldRules.addMissing(required, zone.get(), output.all("fw.rich"), output.all("fw.trusted")));
         }
         if (actions.isEmpty()) {
             return new RemediationStatus.NotNeeded(LocalizableMessage.verbatim(

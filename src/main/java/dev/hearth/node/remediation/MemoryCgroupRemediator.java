@@ -49,6 +49,11 @@ final class MemoryCgroupRemediator implements Remediator {
         if (kernel.findMissing(KERNEL_PARAMETERS).isEmpty()) {
             return unsupported(ProblemCode.MEND_WITHOUT_EFFECT, node, String.join(" ", KERNEL_PARAMETERS));
         }
+        for (String key : List.of("boot.file", "boot.mode")) {
+            if (output.first(key).isEmpty()) {
+                return new RemediationStatus.Unsupported(ScriptOutput.unreadableProblem(node.name(), key + "="));
+            }
+        }
         String path = output.first("boot.file").orElseThrow();
         List<RemediationStatus.Action> actions = new ArrayList<>();
         List<String> missing = file.get().findMissing(KERNEL_PARAMETERS);
@@ -58,7 +63,7 @@ final class MemoryCgroupRemediator implements Remediator {
             actions.add(new RemediationStatus.Action(
                     RemediationCommands.backUp(path, backup), "cp -p " + path + " " + backup));
             actions.add(new RemediationStatus.Action(
-                    NodeCommands.writeFile(path, output.first("boot.mode").orElse("755"), text),
+                    NodeCommands.writeFile(path, output.first("boot.mode").orElseThrow(), text),
                     path + ": + " + String.join(" ", missing)));
         }
         actions.add(new RemediationStatus.Action(RemediationCommands.reboot(), "systemctl reboot"));

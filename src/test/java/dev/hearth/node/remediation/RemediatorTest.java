@@ -108,8 +108,8 @@ class RemediatorTest {
             delimiter = '|',
             value = {
                 "cpuset cpu memory|a b|a b||well: memory cgroup is enabled",
-                "cpuset cpu|a b|a b||cp -p /boot/c /boot/c.hearth-D && /boot/c: + cgroup_memory=1 cgroup_enable=memory && systemctl reboot",
-                "cpuset cpu|a cgroup_memory=1|a||cp -p /boot/c /boot/c.hearth-D && /boot/c: + cgroup_enable=memory && systemctl reboot",
+                "cpuset cpu|a b|a b||cp -p /boot/c /boot/c.hearth-2026-11-23 && /boot/c: + cgroup_memory=1 cgroup_enable=memory && systemctl reboot",
+                "cpuset cpu|a cgroup_memory=1|a||cp -p /boot/c /boot/c.hearth-2026-11-23 && /boot/c: + cgroup_enable=memory && systemctl reboot",
                 "cpuset cpu|a cgroup_memory=1 cgroup_enable=memory|a||systemctl reboot",
                 "cpuset cpu|a cgroup_memory=1 cgroup_enable=memory|a cgroup_memory=1 cgroup_enable=memory||MEND_WITHOUT_EFFECT",
                 "cpuset cpu|a b|a b|k3s|MEND_K3S_RUNS",
@@ -120,7 +120,7 @@ class RemediatorTest {
             String controllers, String file, String kernel, String busy, String expected) throws Exception {
         String text = file == null
                 ? ""
-                : ";boot.file=/boot/c;boot.mode=755;boot.date=D;boot.text="
+                : ";boot.file=/boot/c;boot.mode=755;boot.date=2026-11-23;boot.text="
                         + Base64.getEncoder().encodeToString((file + "\n").getBytes(StandardCharsets.UTF_8));
         assertEquals(
                 expected,
@@ -265,6 +265,11 @@ class RemediatorTest {
                 assertInstanceOf(RemediationStatus.Needed.class, status).descriptions().stream()
                         .filter(rule -> rule.contains("192.168.5.77"))
                         .toList());
+    }
+
+    @Test
+    void doesNotGuessFirewalldZone() throws Exception {
+        assertEquals("SURVEY_UNREADABLE", describe(evaluate(Remediation.FIREWALL, 1, "fw.tool=firewalld;fw.zone=")));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -13,6 +14,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.simulator.fixture.ClusterSpecs;
 import dev.hearth.simulator.fixture.StepFixture;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +72,8 @@ class DetectClusterStepTest {
         assertTrue(String.valueOf(blocked.args().get("found")).startsWith("node1"), blocked.args()::toString);
     }
 
-    private static String surveyWithCa(String caHash) {
+    private static String surveyWithCa(String ca) {
+        String caHash = Sha256.hexOfParts(List.of(ca));
         return "old.config=home\nold.unit=k3s active\nold.data=server\nold.data=etcd\nold.authority=" + caHash + "\n";
     }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** Covers servers whose IP address differs from the one that etcd knows. */
 class ServersWithChangedIpTest {
-    private static final String MEMBER =
-            "old.config=home\nold.authority=ab12\nold.unit=k3s active\nold.data=server\nold.data=etcd\nold.address=192.168.5.";
+    private static final String MEMBER = "old.config=home\nold.authority=" + "ab12".repeat(16)
+            + "\nold.unit=k3s active\nold.data=server\nold.data=etcd\nold.address=192.168.5.";
     private final StepFixture fixture = StepFixture.withVip(3);
     private final DetectClusterStep step = new DetectClusterStep(ClusterSpecs.servers(3), fixture.ports());
 

@@ -125,7 +125,7 @@ class InstallKubeVipStepTest {
     @Test
     void ignoresOwnServerThatStillHoldsVip() throws Exception {
         fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
-        fixture.withFacts(2, "net.link=eth0 b8:27:eb:99:00:aa\n");
+        fixture.withFacts(2, "net.link=eth0 b8:27:eb:99:00:aa 1500\n");
         step().apply(fixture);
         assertTrue(appliedKinds().contains("DaemonSet"), appliedKinds().toString());
     }
