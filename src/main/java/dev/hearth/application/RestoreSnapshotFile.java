@@ -13,6 +13,7 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.port.PlanFileStore;
+import dev.hearth.port.Preflight;
 import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.snapshot.FileRestorePlanFactory;
@@ -21,13 +22,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Restores a downloaded etcd snapshot onto machines that have no cluster. Volume data is not restored. */
 public class RestoreSnapshotFile {
     private final ClusterScopedAdapters ports;
     private final PlanFileStore planFiles;
+    private final Supplier<Preflight> preflight;
 
-    public RestoreSnapshotFile(ClusterScopedAdapters ports, PlanFileStore planFiles) {
+    /**
+     * Creates the use case.
+     *
+     * @param preflight called only for a restore, so that the checks' libraries do not delay the first window
+     */
+    public RestoreSnapshotFile(ClusterScopedAdapters ports, PlanFileStore planFiles, Supplier<Preflight> preflight) {
+        this.preflight = preflight;
         this.ports = ports;
         this.planFiles = planFiles;
     }
@@ -44,7 +53,23 @@ public class RestoreSnapshotFile {
         return OperationPreconditions.checkClusterWideChange(spec);
     }
 
-    /** Verifies the file and plans the restore. On a new computer, this also pins the cluster's versions. */
+    /**
+     * A restore that may start only if the preflight checks have no unresolved findings.
+     *
+     * @param preflight the checks of the machines, which are the same as before a build
+     */
+    public record CheckedPlan(PreparedPlan plan, Preflight.Report preflight) {}
+
+    /** Plans the restore and checks the machines. The file comes first, because a wrong passphrase fails quickly. */
+    public CheckedPlan planAndCheck(ClusterSpec spec, Path path, SecretRef passphrase)
+            throws ProblemException, InterruptedException {
+        return new CheckedPlan(plan(spec, path, passphrase), preflight.get().inspect(spec));
+    }
+
+    /**
+     * Verifies the file and plans the restore without checking the machines, as for a dry run. On a new computer, this
+     * also pins the cluster's versions.
+     */
     public PreparedPlan plan(ClusterSpec spec, Path path, SecretRef passphrase)
             throws ProblemException, InterruptedException {
         PreconditionGuard.requireNone(findBlocker(spec));
@@ -57,7 +82,10 @@ public class RestoreSnapshotFile {
                     .asException();
         }
         snapshot.pinReleasesIfAbsent(ports.recoveryStorage(spec).folder());
-        Releases releases = ports.releases(spec);
+        // The pinned k3s is newer than the snapshot's if the file predates an upgrade, or if the cluster was at an
+        // intermediate minor version.
+        Releases pinned = ports.releases(spec);
+        Releases releases = pinned.withK3s(pinned.k3s().compatibleWith(snapshot.k3sVersion()));
         if (!K3sVersion.isSameMinor(snapshot.k3sVersion(), releases.k3s().version())) {
             throw Problem.blocking(
                             ProblemCode.SNAPSHOT_FILE_OTHER_MINOR,

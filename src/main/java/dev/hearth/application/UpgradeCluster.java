@@ -13,6 +13,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.AvailableUpgrade;
 import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Plan;
@@ -32,8 +33,10 @@ import java.util.stream.Collectors;
 /** Upgrades k3s by at most one minor version, one node at a time after an etcd snapshot, and then the components. */
 public class UpgradeCluster {
     private final ClusterScopedAdapters ports;
+    private final CheckRecoveryKit recoveryKit;
 
-    public UpgradeCluster(ClusterScopedAdapters ports) {
+    public UpgradeCluster(ClusterScopedAdapters ports, CheckRecoveryKit recoveryKit) {
+        this.recoveryKit = recoveryKit;
         this.ports = ports;
     }
 
@@ -47,9 +50,20 @@ public class UpgradeCluster {
         if (findBlocker(spec).isPresent()) {
             return new TreeMap<>();
         }
+        return availableUpgrade(spec).upgradesFrom(runningK3sVersions(spec));
+    }
+
+    /** Returns the minor version to upgrade to first, if the cluster is too old for this Hearth's k3s release. */
+    public Optional<KubernetesMinor> findIntermediateMinor(ClusterSpec spec)
+            throws ProblemException, InterruptedException {
+        return findBlocker(spec).isPresent()
+                ? Optional.empty()
+                : availableUpgrade(spec).findIntermediateMinor(runningK3sVersions(spec));
+    }
+
+    private AvailableUpgrade availableUpgrade(ClusterSpec spec) throws ProblemException, InterruptedException {
         Releases current = ports.releases(spec);
-        return new AvailableUpgrade(current, ports.newestReleases(spec, current), spec.platform() != null)
-                .upgradesFrom(runningK3sVersions(spec));
+        return new AvailableUpgrade(current, ports.newestReleases(spec, current), spec.platform() != null);
     }
 
     /**
@@ -68,14 +82,12 @@ public class UpgradeCluster {
      * recorded versions, so Hearth cannot tell what is newer and assumes that the components change along with k3s.
      */
     public boolean hasComponentUpgrades(ClusterSpec spec) throws ProblemException, InterruptedException {
-        Releases current = ports.releases(spec);
-        return !new AvailableUpgrade(current, ports.newestReleases(spec, current), spec.platform() != null)
-                        .newerComponents()
-                        .isEmpty()
+        AvailableUpgrade upgrade = availableUpgrade(spec);
+        return !upgrade.newerComponents().isEmpty()
                 || ((spec.sources().mirror() != null || spec.sources().releases() != null)
                         && runningK3sVersions(spec).stream()
-                                .anyMatch(
-                                        version -> !version.equals(current.k3s().version())));
+                                .anyMatch(version ->
+                                        !version.equals(upgrade.current().k3s().version())));
     }
 
     /** Returns whether the secrets that installing the components can need are available. */
@@ -86,6 +98,20 @@ public class UpgradeCluster {
                 || (secrets.find(SecretRef.recoveryPassphrase()).isPresent()
                         && (!(platform.git() instanceof GitTarget.Https)
                                 || secrets.find(SecretRef.gitToken()).isPresent()));
+    }
+
+    /**
+     * Returns why the recovery kit cannot be opened, if the upgrade has to update it. The run would find out only after
+     * it has changed the nodes.
+     */
+    public Optional<Problem> findRecoveryKitProblem(ClusterSpec spec, Options options)
+            throws ProblemException, InterruptedException {
+        return installsComponents(spec, options) ? recoveryKit.tryOpenBeforeApply(spec) : Optional.empty();
+    }
+
+    private boolean installsComponents(ClusterSpec spec, Options options)
+            throws ProblemException, InterruptedException {
+        return !options.skipComponents() && hasComponentUpgrades(spec);
     }
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
@@ -104,12 +130,15 @@ public class UpgradeCluster {
         Releases.K3s k3s = options.k3sVersion().isPresent()
                 ? deriveRelease(upgrade.newest().k3s(), options.k3sVersion().get())
                 : upgrade.selectK3sTarget(runningK3sVersions(spec));
-        Optional<Plan> repair = !options.skipComponents() && hasComponentUpgrades(spec)
+        Optional<Plan> repair = installsComponents(spec, options)
                 ? Optional.of(BootstrapPlanFactory.repairPlan(
                         spec, upgrade.newest().withK3s(k3s), stepPorts, ports.offClusterServices(spec)))
                 : Optional.empty();
         return empty.withPlan(UpgradePlanFactory.plan(
-                spec, new UpgradeTarget(k3s, upgrade, options.ignoreCompatibility()), repair, stepPorts));
+                spec,
+                new UpgradeTarget(k3s, upgrade, repair.isPresent(), options.ignoreCompatibility()),
+                repair,
+                stepPorts));
     }
 
     private static Releases.K3s deriveRelease(Releases.K3s listed, K3sVersion version) throws ProblemException {

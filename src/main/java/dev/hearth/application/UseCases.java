@@ -68,7 +68,7 @@ public class UseCases {
     }
 
     public UpgradeCluster upgradeCluster() {
-        return new UpgradeCluster(ports);
+        return new UpgradeCluster(ports, checkRecoveryKit());
     }
 
     public UninstallCluster uninstallCluster() {
@@ -92,7 +92,7 @@ public class UseCases {
     }
 
     public RestoreSnapshotFile restoreSnapshotFile() {
-        return new RestoreSnapshotFile(ports, adapters.planFiles());
+        return new RestoreSnapshotFile(ports, adapters.planFiles(), adapters::preflight);
     }
 
     public CheckRecoveryKit checkRecoveryKit() {

@@ -75,8 +75,7 @@ final class CommandDispatcher {
                         useCases.increaseReplicas());
             case RemoveNodeCommand command -> command.run(plans, runner, terminal, useCases.removeNode());
             case UninstallCommand command -> command.run(plans, runner, terminal, useCases.uninstallCluster());
-            case UpgradeCommand command ->
-                command.run(plans, runner, terminal, useCases.upgradeCluster(), useCases.checkRecoveryKit());
+            case UpgradeCommand command -> command.run(plans, runner, terminal, useCases.upgradeCluster());
             case FailoverTestCommand command -> command.run(plans, runner, terminal, useCases.testFailover());
             case ReplicasCommand command -> command.run(plans, terminal, useCases.increaseReplicas(), adapters.clock());
             case RecoveryKitCheckCommand command -> command.run(plans, runner, useCases.checkRecoveryKit());
@@ -85,13 +84,7 @@ final class CommandDispatcher {
             case SnapshotTakeCommand command -> command.run(plans, runner, useCases.manageSnapshots());
             case SnapshotDownloadCommand command -> command.run(plans, runner, terminal, useCases.downloadSnapshot());
             case SnapshotRestoreCommand command ->
-                command.run(
-                        plans,
-                        runner,
-                        terminal,
-                        useCases.manageSnapshots(),
-                        useCases.restoreSnapshotFile(),
-                        adapters.preflight());
+                command.run(plans, runner, terminal, useCases.manageSnapshots(), useCases.restoreSnapshotFile());
         };
     }
 

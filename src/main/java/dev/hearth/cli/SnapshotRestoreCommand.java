@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.PlanFileStore;
-import dev.hearth.port.Preflight;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,11 +62,10 @@ final class SnapshotRestoreCommand extends Subcommand {
             PlanRunner runner,
             Terminal terminal,
             ManageSnapshots snapshots,
-            RestoreSnapshotFile restoreFile,
-            Preflight preflight)
+            RestoreSnapshotFile restoreFile)
             throws ProblemException, InterruptedException, CommandAbortedException {
         if (from != null && name == null) {
-            return restoreFile(from, plans, runner, terminal, restoreFile, preflight);
+            return restoreFile(from, plans, runner, terminal, restoreFile);
         }
         if (from != null || name == null) {
             terminal.printProblem(Problem.blocking(ProblemCode.SNAPSHOT_NAME_OR_FILE, Map.of()));
@@ -80,12 +78,7 @@ final class SnapshotRestoreCommand extends Subcommand {
     }
 
     private int restoreFile(
-            Path file,
-            PlanLoader plans,
-            PlanRunner runner,
-            Terminal terminal,
-            RestoreSnapshotFile restore,
-            Preflight preflight)
+            Path file, PlanLoader plans, PlanRunner runner, Terminal terminal, RestoreSnapshotFile restore)
             throws ProblemException, InterruptedException, CommandAbortedException {
         if (Files.notExists(input.file())) {
             createPlanFile(file, plans, terminal, restore);
@@ -95,9 +88,13 @@ final class SnapshotRestoreCommand extends Subcommand {
         preconditions.requireConfirmation(confirm, spec.name(), dryRun);
         plans.prompter().promptForPassphrase(false);
         runner.configure(changes, spec);
-        PreparedPlan prepared = restore.plan(spec, file, SecretRef.recoveryPassphrase());
-        if (!dryRun) {
-            preconditions.requirePreflight(preflight.inspect(spec), spec);
+        PreparedPlan prepared;
+        if (dryRun) {
+            prepared = restore.plan(spec, file, SecretRef.recoveryPassphrase());
+        } else {
+            RestoreSnapshotFile.CheckedPlan checked = restore.planAndCheck(spec, file, SecretRef.recoveryPassphrase());
+            preconditions.requirePreflight(checked.preflight(), spec);
+            prepared = checked.plan();
         }
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), plans.readDraft(input)));
         int exitCode = runner.runMaintenance(prepared, dryRun);

@@ -101,6 +101,9 @@ final class StatusCommand extends Subcommand {
             if (!newer.isEmpty()) {
                 terminal.printMessage("cli.newer", Map.of("versions", HealthText.versions(newer, terminal.texts())));
             }
+            upgrade.findIntermediateMinor(spec)
+                    .ifPresent(minor ->
+                            terminal.printMessage("cli.newer.intermediate", Map.of("minor", minor.toString())));
         } catch (ProblemException e) {
             // If the mirror is unreachable, there are no upgrades to report.
         }

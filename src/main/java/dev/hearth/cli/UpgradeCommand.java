@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.UpgradeCluster;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -54,17 +53,17 @@ final class UpgradeCommand extends Subcommand {
     @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
     boolean dryRun;
 
-    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, UpgradeCluster upgrade, CheckRecoveryKit kit)
+    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, UpgradeCluster upgrade)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         boolean installsComponents = !skipComponents && loadComponentSecrets(spec, plans, upgrade);
-        if (installsComponents && !dryRun) {
-            new CommandPreconditions(terminal).refuseIf(kit.tryOpenBeforeApply(spec));
+        UpgradeCluster.Options options =
+                new UpgradeCluster.Options(Optional.ofNullable(k3sVersion), !installsComponents, ignoreCompatibility);
+        if (!dryRun) {
+            new CommandPreconditions(terminal).refuseIf(upgrade.findRecoveryKitProblem(spec, options));
         }
         runner.configure(changes, spec);
-        PreparedPlan prepared = upgrade.plan(
-                spec,
-                new UpgradeCluster.Options(Optional.ofNullable(k3sVersion), !installsComponents, ignoreCompatibility));
+        PreparedPlan prepared = upgrade.plan(spec, options);
         int exitCode = runner.runMaintenance(prepared, dryRun);
         SortedMap<String, String> components = prepared.upgrade().newerComponents();
         if (exitCode == ExitCodes.OK && !dryRun && !components.isEmpty()) {

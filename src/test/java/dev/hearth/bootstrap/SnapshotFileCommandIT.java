@@ -11,11 +11,13 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SnapshotDownload;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.StepId;
@@ -101,6 +103,21 @@ class SnapshotFileCommandIT extends AbstractCommandTest {
                 new SnapshotFile(Path.of(FILE), passphrase, adapters.snapshotFiles())
                         .read()
                         .name());
+    }
+
+    @Test
+    void restoresFileFromBeforeMinorUpgradeWithItsOwnK3sVersion() throws Exception {
+        buildAndDownload("control-plane");
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        adapters.homelab()
+                .pinReleases(old.withK3s(old.k3s().withVersion("v1.99.0+k3s1").orElseThrow()));
+        reinstallAll();
+
+        assertEquals(ExitCodes.OK, restore(), this::output);
+
+        assertEquals(
+                Set.of(old.k3s().version()),
+                adapters.useCases().upgradeCluster().runningK3sVersions(spec()));
     }
 
     @Test

@@ -155,6 +155,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
                         old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(), old.kubeVip(), old.components()));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
+        assertTrue(out.toString().contains("First run hearth upgrade --k3s-version"), this::output);
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
 
         adapters.homelab()
@@ -307,6 +308,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(Set.of(old.k3s().version()), versions());
 
         adapters.homelab().setBundledReleases(withNewTraefik(old.withK3s(k3s), minor.next()));
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan, "--skip-components"), "the old components would stay");
         assertEquals(ExitCodes.CHANGES, run("upgrade", plan, "--dry-run"), this::output);
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
 
@@ -330,6 +332,25 @@ class UpgradeCommandIT extends AbstractCommandTest {
                 .contains("traefik:v99.0.0"));
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
+    }
+
+    @Test
+    void refusesComponentThatNeedsNewerMinorVersion() throws Exception {
+        build(1, "");
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        Map<String, Releases.Component> components = new HashMap<>(old.components());
+        Releases.Component traefik = components.get("traefik");
+        components.put(
+                "traefik",
+                new Releases.Component(
+                        "v99.0.0", traefik.image(), traefik.files(), KubernetesMinor.Range.parse("1.98-1.99")));
+        adapters.homelab()
+                .setBundledReleases(
+                        new Releases(old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(), old.kubeVip(), components));
+
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
+
+        assertTrue(err.toString().contains("traefik v99.0.0 (1.98-1.99)"), this::output);
     }
 
     /**

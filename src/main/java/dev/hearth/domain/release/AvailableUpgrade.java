@@ -3,6 +3,7 @@ package dev.hearth.domain.release;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -57,5 +58,24 @@ public record AvailableUpgrade(Releases current, Releases newest, boolean platfo
             upgrades.put("k3s", k3s);
         }
         return upgrades;
+    }
+
+    /**
+     * Returns the minor version that the nodes need first, if the newest k3s release would skip it. Empty while the
+     * nodes run different minor versions, because that upgrade has to be completed first.
+     */
+    public Optional<KubernetesMinor> findIntermediateMinor(Collection<String> running) {
+        List<KubernetesMinor> minors = running.stream()
+                .flatMap(text -> K3sVersion.parse(text).stream())
+                .map(K3sVersion::kubernetesMinor)
+                .distinct()
+                .toList();
+        return minors.size() != 1
+                ? Optional.empty()
+                : K3sVersion.parse(newest.k3s().version())
+                        .filter(version -> version.kubernetesMinor()
+                                        .compareTo(minors.getFirst().next())
+                                > 0)
+                        .map(_ -> minors.getFirst().next());
     }
 }

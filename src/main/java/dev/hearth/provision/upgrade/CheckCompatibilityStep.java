@@ -3,6 +3,7 @@ package dev.hearth.provision.upgrade;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
@@ -10,6 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.domain.release.KubernetesMinor;
+import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
@@ -34,7 +36,8 @@ import java.util.TreeSet;
 
 /**
  * Checks, before the first node gets a new minor version, that the components support that version and that no client
- * uses an API that it removes.
+ * uses an API that it removes. If the minor version stays the same, it checks that it is not too old for the new
+ * components.
  */
 final class CheckCompatibilityStep implements Step {
     static final StepId ID = StepId.of("cluster/compatibility");
@@ -62,11 +65,16 @@ final class CheckCompatibilityStep implements Step {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         String version = target.k3s().version();
         Optional<KubernetesMinor> minor = K3sVersion.parse(version).map(K3sVersion::kubernetesMinor);
-        // Once a node has the new minor version there is no way back, so a resumed upgrade is never refused.
-        if (minor.isEmpty()
-                || ApiFailover.call(spec, ports, context, KubernetesApi::nodes).stream()
-                        .anyMatch(node -> K3sVersion.isSameMinor(node.kubeletVersion(), version))) {
-            return ProbeResult.satisfied(MessageKey.MINOR_ALREADY_RUNNING.of(version));
+        List<KubernetesNode> nodes = ApiFailover.call(spec, ports, context, KubernetesApi::nodes);
+        long nodesAtMinor = nodes.stream()
+                .filter(node -> K3sVersion.isSameMinor(node.kubeletVersion(), version))
+                .count();
+        // Once a node has the new minor version there is no way back, so the remaining nodes are never refused.
+        if (minor.isEmpty() || nodesAtMinor > 0) {
+            return minor.filter(_ -> nodesAtMinor == nodes.size() && !target.ignoreCompatibility())
+                    .flatMap(this::checkNewComponents)
+                    .<ProbeResult>map(ProbeResult.Impossible::new)
+                    .orElseGet(() -> ProbeResult.satisfied(MessageKey.MINOR_ALREADY_RUNNING.of(version)));
         }
         List<LocalizableMessage> evidence = new ArrayList<>();
         Optional<Problem> unsupported = checkComponents(minor.get(), evidence);
@@ -78,17 +86,35 @@ final class CheckCompatibilityStep implements Step {
                 .orElseGet(() -> ProbeResult.satisfied(LocalizableMessage.clauses(evidence)));
     }
 
+    /** Returns a problem if the upgrade would install a component that needs a newer minor version. */
+    private Optional<Problem> checkNewComponents(KubernetesMinor minor) {
+        Set<String> installed =
+                target.installsComponents() ? target.upgrade().newerComponents().keySet() : Set.of();
+        List<String> tooNew = new ArrayList<>();
+        new TreeMap<>(target.resultingComponents().components())
+                .forEach((name, release) -> release.kubernetes()
+                        .filter(range -> installed.contains(name) && minor.compareTo(range.oldest()) < 0)
+                        .ifPresent(range -> tooNew.add(describe(name, release, range))));
+        return tooNew.isEmpty()
+                ? Optional.empty()
+                : Optional.of(problem(ProblemCode.KUBERNETES_VERSION_UNSUPPORTED, minor, tooNew));
+    }
+
+    private static String describe(String name, Releases.Component release, KubernetesMinor.Range range) {
+        return name + " " + release.version() + " (" + range + ")";
+    }
+
     /** Checks the component versions that the cluster has after the upgrade. */
     private Optional<Problem> checkComponents(KubernetesMinor minor, List<LocalizableMessage> evidence) {
         List<String> supported = new ArrayList<>();
         List<String> unsupported = new ArrayList<>();
         List<String> unknown = new ArrayList<>(List.of("kube-vip"));
         if (target.upgrade().platform()) {
-            new TreeMap<>(target.upgrade().newest().components())
+            new TreeMap<>(target.resultingComponents().components())
                     .forEach((name, release) -> release.kubernetes()
                             .ifPresentOrElse(
                                     range -> (range.contains(minor) ? supported : unsupported)
-                                            .add(name + " " + release.version() + " (" + range + ")"),
+                                            .add(describe(name, release, range)),
                                     () -> unknown.add(name)));
         }
         if (!supported.isEmpty()) {

@@ -30,6 +30,7 @@ final class DnsSetupPane extends VBox {
         this.record = Map.of("name", platform.wildcard(), "address", ingress.toString());
         FlowPane buttons = new FlowPane(8, 8);
         if (SetUpDns.canCreateRecord(platform)) {
+            getChildren().add(new IconText(Icon.INFO, "h-accent", texts.get("dns.offer", record), "h-small"));
             buttons.getChildren()
                     .add(Buttons.withHelp(
                             Buttons.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.access;
 
+import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -11,8 +12,10 @@ import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.AsyncStatusRows;
 import dev.hearth.ui.wizard.DesktopIntegration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /** Lists the web UIs and what a browser needs for them: DNS records and trust in the private CA. */
@@ -42,8 +45,11 @@ final class WebUiCard extends VBox {
                 WebUiLinks.dnsInstructions(platform, address, System.getProperty("os.name"), texts),
                 "h-small");
         dnsHint.setId("done-names");
-        card.getChildren().addAll(dnsHint, new CopyableLine("done-hosts", webUis.hostsFileLine(address), texts));
-        card.getChildren().add(new DnsSetupPane(model.dnsSetup(), platform, address, texts));
+        List<Node> manual = List.of(dnsHint, new CopyableLine("done-hosts", webUis.hostsFileLine(address), texts));
+        card.getChildren().addAll(manual);
+        // If Hearth can create the record, that offer comes before the manual instructions.
+        int position = card.getChildren().size() - (SetUpDns.canCreateRecord(platform) ? manual.size() : 0);
+        card.getChildren().add(position, new DnsSetupPane(model.dnsSetup(), platform, address, texts));
         if (webUis.privateCa()) {
             card.getChildren()
                     .addAll(

@@ -2,6 +2,7 @@
 package dev.hearth.ui.access;
 
 import dev.hearth.application.ProvideClusterAccess;
+import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.network.Ipv4;
@@ -84,7 +85,9 @@ public record WebUiLinks(List<Link> links, boolean privateCa) {
      */
     public static String dnsInstructions(PlatformSpec platform, Ipv4 address, String os, Texts texts) {
         return texts.get(
-                platform.usesHomeDomain() ? "done.names.home" : "done.names",
+                platform.usesHomeDomain()
+                        ? "done.names.home"
+                        : SetUpDns.canCreateRecord(platform) ? "done.names.alternative" : "done.names",
                 Map.of(
                         "wildcard",
                         platform.wildcard(),

@@ -86,8 +86,10 @@ public final class EventLogFormatter {
             case RunEvent.RunProblem e ->
                 Optional.of(ProblemText.of(e.problem(), labels.texts()).found());
             case RunEvent.RunEnded e ->
-                Optional.of(labels.texts().get("run.phase." + EnumIds.of(e.outcome())) + " "
-                        + PlanLabels.formatDuration(e.duration()));
+                Optional.of(labels.texts()
+                        .get(
+                                "run.log.ended." + EnumIds.of(e.outcome()),
+                                Map.of("duration", PlanLabels.formatDuration(e.duration()))));
         };
     }
 

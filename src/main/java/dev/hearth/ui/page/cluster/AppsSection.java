@@ -14,6 +14,7 @@ import dev.hearth.ui.control.DialogField;
 import dev.hearth.ui.control.Dropdown;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.ScrollIntoView;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -119,6 +120,12 @@ final class AppsSection {
                 () -> desktop.chooseFile(texts.get("dashboard.seal.input")).ifPresent(sealing::sealFile));
         VBox result = new VBox(9);
         VBox saved = new VBox();
+        // The result appears below the buttons, which is outside a small window.
+        result.heightProperty().subscribe(height -> {
+            if (height.doubleValue() > 0) {
+                ScrollIntoView.reveal(result);
+            }
+        });
         subscriptions = Subscription.combine(
                 sealing.sealedProperty().subscribe(state -> result.getChildren().setAll(resultRows(state, saved))),
                 sealing.savedProperty().subscribe(state -> {

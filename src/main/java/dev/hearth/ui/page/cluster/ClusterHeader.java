@@ -77,7 +77,9 @@ final class ClusterHeader extends VBox {
         MaintenanceControls controls = new MaintenanceControls(maintenance);
         repairButton = controls.button(OperationType.REPAIR, Styles.SMALL);
         Button upgradeButton = controls.button(OperationType.UPGRADE, Styles.SMALL);
-        maintenance.upgradeProperty().subscribe(upgrade -> setShown(upgradeButton, upgrade.isPresent()));
+        model.statusProperty()
+                .subscribe(status -> setShown(
+                        upgradeButton, status.filter(UpgradeOffer::isAvailable).isPresent()));
         HBox top = new HBox(
                 8,
                 headline,
@@ -124,7 +126,7 @@ final class ClusterHeader extends VBox {
         spec.ifPresentOrElse(
                 clusterSpec -> value.ifPresent(found -> lines.addAll(HealthText.describe(found, clusterSpec, texts))),
                 () -> lines.add(texts.get("cluster.invalid")));
-        status.flatMap(UpgradeOffer::of).ifPresent(upgrade -> lines.add(texts.get("cluster.newer")));
+        status.filter(UpgradeOffer::isAvailable).ifPresent(_ -> lines.add(texts.get("cluster.newer")));
         status.flatMap(ClusterStepStates::findOutdatedUserFiles)
                 .ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
         health.setText(String.join(" ", lines));

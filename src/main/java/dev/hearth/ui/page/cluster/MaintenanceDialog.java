@@ -7,7 +7,6 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Card;
@@ -18,6 +17,7 @@ import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -40,6 +40,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.PasswordField;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -54,6 +55,9 @@ final class MaintenanceDialog {
             OperationType.REMOVAL, OperationType.UNINSTALL, OperationType.RESTORE, OperationType.RESTORE_FILE);
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
+
+    /** The height in pixels that is left for problems in the smallest window. */
+    private static final double MAX_BLOCKERS_HEIGHT = 210;
 
     private final MaintenanceViewModel model;
     private final ChangedHostKeyAction keys;
@@ -96,15 +100,10 @@ final class MaintenanceDialog {
         confirm.disableProperty().bind(model.readyProperty().map(ready -> !ready));
         HBox buttons = new HBox(8, Labels.spacer(), cancel, confirm);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        VBox blockers = new VBox(8);
-        blockers.setId("maintenance-blockers");
-        model.blockersProperty()
-                .subscribe(problems -> blockers.getChildren()
-                        .setAll(problems.stream().map(this::blockerRow).toList()));
         List<Node> parts = new ArrayList<>(
                 List.of(Labels.wrapping(texts.get(textKey(operation) + ".what", textArguments(operation)))));
         parts.addAll(contentFor(operation));
-        parts.addAll(List.of(blockers, buttons));
+        parts.addAll(List.of(blockerList(), buttons));
         Card card =
                 new Card(icon(operation), texts.get(textKey(operation)).replace("_", ""), parts.toArray(Node[]::new));
         card.setSpacing(14);
@@ -142,19 +141,21 @@ final class MaintenanceDialog {
 
     /**
      * Returns the operation's key in the text bundle. There are variants for a cluster reset that keeps a server's
-     * existing etcd data instead of restoring a snapshot, and for an upgrade in which k3s is already up to date.
+     * existing etcd data instead of restoring a snapshot, and for an upgrade in which k3s is already up to date or
+     * needs an intermediate version.
      */
     private String textKey(OperationType operation) {
         boolean clusterReset = operation == OperationType.RESTORE
                 && model.selectedSnapshot()
                         .filter(snapshot -> snapshot.origin() == EtcdSnapshot.Origin.NOW)
                         .isPresent();
-        boolean componentsOnly = operation == OperationType.UPGRADE
-                && model.upgradeProperty()
-                        .getValue()
-                        .filter(upgrade -> upgrade.members().isEmpty())
-                        .isPresent();
-        return "maintenance." + operation.id() + (clusterReset ? ".now" : componentsOnly ? ".components" : "");
+        String variant = operation == OperationType.UPGRADE
+                ? model.upgrade()
+                        .offer()
+                        .map(offer -> offer.members().isEmpty() ? ".components" : "")
+                        .orElse(".intermediate")
+                : clusterReset ? ".now" : "";
+        return "maintenance." + operation.id() + variant;
     }
 
     /** Returns the arguments for the operation's texts. */
@@ -229,44 +230,47 @@ final class MaintenanceDialog {
                 List.of(
                         snapshotFileField(),
                         snapshotPassphraseField(),
-                        confirmationField(new SimpleStringProperty(spec.name())));
-            case UPGRADE -> List.of(upgradeList());
+                        confirmationField(new SimpleStringProperty(spec.name())),
+                        preflightStatus());
+            case UPGRADE -> List.of(new UpgradePane(model.upgrade(), model::confirm, texts));
             case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE -> List.of();
         };
     }
 
-    /** Lists the current k3s version of each outdated node and the components that are upgraded afterwards. */
-    private Node upgradeList() {
-        VBox rows = new VBox(6);
-        rows.setId("maintenance-versions");
-        model.upgradeProperty().getValue().ifPresent(upgrade -> {
-            upgrade.members()
-                    .forEach(member -> rows.getChildren()
-                            .add(new IconText(
-                                    Icon.NODE,
-                                    "h-accent",
-                                    texts.get(
-                                            "maintenance.upgrade.node",
-                                            Map.of(
-                                                    "node",
-                                                    member.name(),
-                                                    "from",
-                                                    member.version(),
-                                                    "to",
-                                                    upgrade.target().toString())),
-                                    "h-small")));
-            if (!upgrade.components().isEmpty()) {
-                rows.getChildren()
-                        .add(new IconText(
-                                Icon.WRENCH,
-                                "h-accent",
-                                texts.get(
-                                        "maintenance.upgrade.then",
-                                        Map.of("versions", HealthText.versions(upgrade.components(), texts))),
-                                "h-small"));
-            }
+    /** Shows that the machines are being checked, and then where to resolve the findings. */
+    private Node preflightStatus() {
+        Label status = Labels.wrapping("", "h-small");
+        status.setId("maintenance-preflight");
+        status.textProperty()
+                .bind(model.preparationProperty()
+                        .map(state -> state.loading()
+                                ? texts.get("maintenance.restore-file.checking")
+                                : state.value()
+                                                .filter(prepared -> !prepared.canStart())
+                                                .isPresent()
+                                        ? texts.get("maintenance.restore-file.findings")
+                                        : ""));
+        status.visibleProperty().bind(status.textProperty().isNotEmpty());
+        status.managedProperty().bind(status.visibleProperty());
+        return status;
+    }
+
+    /** Lists the problems that prevent the operation. The list scrolls, so that the buttons stay in the window. */
+    private Node blockerList() {
+        VBox rows = new VBox(8);
+        rows.setId("maintenance-blockers");
+        ScrollPane scroll = UncachedScrollPane.of(rows);
+        scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
+        scroll.setFocusTraversable(false);
+        scroll.setMinHeight(0);
+        scroll.setMaxHeight(MAX_BLOCKERS_HEIGHT);
+        scroll.prefViewportHeightProperty().bind(rows.heightProperty());
+        scroll.managedProperty().bind(scroll.visibleProperty());
+        model.blockersProperty().subscribe(problems -> {
+            rows.getChildren().setAll(problems.stream().map(this::blockerRow).toList());
+            scroll.setVisible(!problems.isEmpty());
         });
-        return rows;
+        return scroll;
     }
 
     private TextField withHelp(TextField input, String key) {
@@ -283,9 +287,11 @@ final class MaintenanceDialog {
     }
 
     private Node snapshotPassphraseField() {
+        PasswordField input = new PasswordField();
+        input.setPromptText(texts.get("maintenance.snapshot-file.passphrase.known"));
         return field(
                 "maintenance-passphrase",
-                withHelp(new PasswordField(), "help.maintenance-passphrase"),
+                withHelp(input, "help.maintenance-passphrase"),
                 "maintenance.snapshot-file.passphrase",
                 model.snapshotFile().passphraseProperty());
     }

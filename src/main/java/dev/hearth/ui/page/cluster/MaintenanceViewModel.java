@@ -62,7 +62,8 @@ public final class MaintenanceViewModel {
     private final ObjectProperty<List<Problem>> blockers = new SimpleObjectProperty<>(List.of());
     private final AsyncValue<EtcdSnapshotListing> snapshots;
     private final AsyncValue<List<LocalVolume>> volumes;
-    private final AsyncValue<PreparedPlan> preparation;
+    private final AsyncValue<Preparation> preparation;
+    private final UpgradeViewModel upgrade;
     private final SnapshotFileViewModel snapshotFile;
     private Runnable onClosed = () -> {};
     private Consumer<PreparedPlan> startHandler = prepared -> {};
@@ -82,11 +83,13 @@ public final class MaintenanceViewModel {
         this.snapshots = new AsyncValue<>(context.background(), context.ui());
         this.volumes = new AsyncValue<>(context.background(), context.ui());
         this.snapshotFile = new SnapshotFileViewModel(context, useCases, secretStore, this::recompute);
+        this.upgrade = new UpgradeViewModel(cluster, useCases.upgrade(), this::recompute);
         this.preparation = new AsyncValue<>(context.background(), context.ui());
         preparation
                 .stateProperty()
-                .addListener((observable, oldValue, newValue) ->
-                        newValue.value().ifPresentOrElse(this::startRun, this::recompute));
+                .addListener((observable, oldValue, newValue) -> newValue.value()
+                        .filter(Preparation::canStart)
+                        .ifPresentOrElse(prepared -> startRun(prepared.plan()), this::recompute));
         Stream.of(selection, confirmationText, recoveryKitPath)
                 .forEach(text -> text.addListener((observable, oldValue, newValue) -> recompute()));
         selection.addListener((observable, oldValue, newValue) -> loadVolumes());
@@ -118,6 +121,7 @@ public final class MaintenanceViewModel {
         }
         confirmationText.set("");
         passphrase.set("");
+        upgrade.resetForm();
         reducedToleranceAccepted.set(false);
         confirmation.set(context.draft()
                 .spec()
@@ -156,11 +160,12 @@ public final class MaintenanceViewModel {
     /** Starts the operation. Does nothing while input is missing. */
     void confirm() {
         confirmation.get().filter(request -> ready.get()).ifPresent(request -> {
-            PlanSupplier factory = planFactoryFor(request);
+            AsyncValue.Loader<Preparation> loader = loaderFor(request);
             preparation.load(() -> {
                 // If the stored plan was changed externally, reloading it cancels this confirmation.
                 var _ = context.draft().syncWithStore();
-                return factory.prepare().withOperation(request.operation());
+                Preparation prepared = loader.load();
+                return new Preparation(prepared.plan().withOperation(request.operation()), prepared.unresolved());
             });
         });
     }
@@ -175,6 +180,12 @@ public final class MaintenanceViewModel {
         confirmationText.set(typedName);
         reducedToleranceAccepted.set(acceptsReducedTolerance);
         confirm();
+    }
+
+    private AsyncValue.Loader<Preparation> loaderFor(Confirmation request) {
+        return request.operation() == OperationType.RESTORE_FILE
+                ? snapshotFile.restoreLoader(request.spec())
+                : Preparation.withoutPreflight(planFactoryFor(request));
     }
 
     private PlanSupplier planFactoryFor(Confirmation request) {
@@ -194,8 +205,9 @@ public final class MaintenanceViewModel {
             case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
             case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
             case RESTORE -> () -> useCases.snapshots().planRestore(spec, name);
-            case DOWNLOAD, RESTORE_FILE -> snapshotFile.planFactory(request.operation(), spec);
-            case UPGRADE -> () -> useCases.upgrade().plan(spec);
+            case DOWNLOAD -> snapshotFile.downloadFactory(spec);
+            case RESTORE_FILE -> throw new IllegalArgumentException("a restore from a file needs preflight checks");
+            case UPGRADE -> upgrade.planFactory(spec);
             case BUILD, ADD_NODE -> () -> useCases.build().plan(spec);
         };
     }
@@ -263,10 +275,14 @@ public final class MaintenanceViewModel {
 
     private void recompute() {
         List<Problem> violations = confirmation.get().map(this::findBlockers).orElse(List.of());
-        AsyncValue.State<PreparedPlan> prepared = preparation.stateProperty().getValue();
+        AsyncValue.State<Preparation> prepared = preparation.stateProperty().getValue();
         // A preparation failure is displayed but does not block a retry, because its cause may have been fixed.
-        blockers.set(
-                Stream.concat(prepared.problem().stream(), violations.stream()).toList());
+        blockers.set(Stream.of(
+                        prepared.problem().stream().toList(),
+                        prepared.value().map(Preparation::problems).orElse(List.of()),
+                        violations)
+                .flatMap(List::stream)
+                .toList());
         ready.set(!prepared.loading()
                 && violations.isEmpty()
                 && confirmation.get().filter(this::isInputComplete).isPresent());
@@ -338,7 +354,7 @@ public final class MaintenanceViewModel {
                 snapshotFile.isComplete()
                         && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
                                 .isEmpty();
-            case UPGRADE -> upgradeProperty().getValue().isPresent();
+            case UPGRADE -> upgrade.isComplete();
             case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE, SNAPSHOT -> true;
         };
     }
@@ -435,6 +451,15 @@ public final class MaintenanceViewModel {
     /** The available upgrade, if any. */
     ObservableValue<Optional<UpgradeOffer>> upgradeProperty() {
         return cluster.statusProperty().map(status -> status.flatMap(UpgradeOffer::of));
+    }
+
+    UpgradeViewModel upgrade() {
+        return upgrade;
+    }
+
+    /** The state of the planning and checking that follows the confirmation. */
+    ObservableValue<AsyncValue.State<Preparation>> preparationProperty() {
+        return preparation.stateProperty();
     }
 
     DeployExampleApp exampleApp() {

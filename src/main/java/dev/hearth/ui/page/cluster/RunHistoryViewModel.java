@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.members.LastFailoverTest;
 import dev.hearth.ui.steps.EventLogFormatter;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
@@ -35,6 +37,17 @@ public final class RunHistoryViewModel {
     /** The runs, newest first. */
     ObservableValue<AsyncValue.State<List<RecordedRun>>> runsProperty() {
         return runs.stateProperty();
+    }
+
+    /** The result of the last failover test, or an empty text if there is none. */
+    ObservableValue<String> failoverTextProperty() {
+        return runs.stateProperty()
+                .map(state -> state.value().orElse(List.of()).stream()
+                        .takeWhile(run -> run.operation() != OperationType.UNINSTALL)
+                        .flatMap(run -> LastFailoverTest.find(run.entries()).stream())
+                        .findFirst()
+                        .map(last -> last.describe(context.clock().instant(), context.texts()))
+                        .orElse(""));
     }
 
     /** Returns the run's log, with one line for each action and result. */

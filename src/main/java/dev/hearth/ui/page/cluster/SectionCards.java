@@ -45,6 +45,7 @@ final class SectionCards {
     private final AccessCards accessCards;
     private final MaintenanceControls controls;
     private final SnapshotFileViewModel snapshotFile;
+    private final RunHistoryViewModel history;
     private final PlanNavigation navigation;
     private final Texts texts;
 
@@ -54,6 +55,7 @@ final class SectionCards {
         this.accessCards = new AccessCards(access, desktop);
         this.controls = new MaintenanceControls(models.maintenance());
         this.snapshotFile = models.maintenance().snapshotFile();
+        this.history = models.history();
         this.navigation = navigation;
         this.texts = cluster.texts();
     }
@@ -70,9 +72,19 @@ final class SectionCards {
                 card(
                         Icon.SHIELD,
                         "dashboard.nodes",
-                        List.of(note(texts.get("dashboard.nodes.text"))),
+                        List.of(note(texts.get("dashboard.nodes.text")), lastFailoverTest()),
                         controls.button(OperationType.REMOVAL),
                         controls.button(OperationType.FAILOVER_TEST)));
+    }
+
+    private Node lastFailoverTest() {
+        Label result = Labels.wrapping("");
+        result.setId("dashboard-failover-result");
+        history.load();
+        result.textProperty().bind(history.failoverTextProperty());
+        result.visibleProperty().bind(result.textProperty().isNotEmpty());
+        result.managedProperty().bind(result.visibleProperty());
+        return result;
     }
 
     List<Node> network(ClusterSpec spec) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.RestoreSnapshotFile;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.SnapshotDownload;
@@ -65,16 +66,29 @@ final class SnapshotFileViewModel {
         return !path.get().isBlank() && (!download || passphrase.get().equals(repeatedPassphrase.get()));
     }
 
-    /** An entered passphrase is stored separately, so that a typo cannot replace the recovery kit's. */
-    DryRunTask.PlanSupplier planFactory(OperationType operation, ClusterSpec spec) {
+    DryRunTask.PlanSupplier downloadFactory(ClusterSpec spec) {
         String file = path.get();
-        SecretRef ref = passphrase.get().isEmpty() ? SecretRef.recoveryPassphrase() : SecretRef.checkPassphrase();
-        if (!passphrase.get().isEmpty()) {
-            secrets.put(ref, Secret.of(passphrase.get()));
+        SecretRef ref = storePassphrase();
+        return () -> useCases.downloadSnapshot().plan(spec, UserPaths.parseField(file), ref);
+    }
+
+    AsyncValue.Loader<Preparation> restoreLoader(ClusterSpec spec) {
+        String file = path.get();
+        SecretRef ref = storePassphrase();
+        return () -> {
+            RestoreSnapshotFile.CheckedPlan checked =
+                    useCases.restoreSnapshotFile().planAndCheck(spec, UserPaths.parseField(file), ref);
+            return new Preparation(checked.plan(), checked.preflight().unresolved(spec.decisions()));
+        };
+    }
+
+    /** An entered passphrase is stored separately, so that a typo cannot replace the recovery kit's. */
+    private SecretRef storePassphrase() {
+        if (passphrase.get().isEmpty()) {
+            return SecretRef.recoveryPassphrase();
         }
-        return operation == OperationType.DOWNLOAD
-                ? () -> useCases.downloadSnapshot().plan(spec, UserPaths.parseField(file), ref)
-                : () -> useCases.restoreSnapshotFile().plan(spec, UserPaths.parseField(file), ref);
+        secrets.put(SecretRef.checkPassphrase(), Secret.of(passphrase.get()));
+        return SecretRef.checkPassphrase();
     }
 
     ObservableValue<AsyncValue.State<Optional<SnapshotDownload>>> lastDownloadProperty() {

@@ -17,9 +17,9 @@ import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.KubeconfigStore;
 import dev.hearth.ui.access.AccessViewModel;
-import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.members.ClusterNodeWatch;
+import dev.hearth.ui.members.LastFailoverTest;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
@@ -198,19 +197,7 @@ public final class SummaryViewModel implements PageModel {
                 .stateProperty()
                 .map(state -> state.value()
                         .flatMap(last -> last)
-                        .map(last -> texts.get(
-                                        "done.failure.tested",
-                                        Map.of(
-                                                "age",
-                                                RelativeTime.format(last.at(), now(), texts),
-                                                "seconds",
-                                                last.seconds()))
-                                + last.downtimes().stream()
-                                        .map(downtime -> " "
-                                                + texts.get(
-                                                        "done.failure.tested." + downtime.service(),
-                                                        Map.of("seconds", downtime.seconds())))
-                                        .collect(Collectors.joining()))
+                        .map(last -> last.describe(now(), texts))
                         .orElseGet(() -> texts.get("done.failure.untested")));
     }
 

@@ -110,7 +110,7 @@ class SummaryPageIT {
         });
         assertEquals(TEXTS.get("age.days", Map.of("count", "300")), text("done-verification-api-at"));
         String result = text("done-failover-test");
-        assertTrue(result.matches("Last failover test \\(\\d+ days ago\\): .* unreachable for [\\d.]+ s.*"), result);
+        assertTrue(result.matches("(?s).*failover test \\(\\d+ days ago\\):.*API server: [\\d.]+ s.*"), result);
     }
 
     @Test

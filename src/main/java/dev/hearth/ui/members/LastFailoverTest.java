@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.summary;
+package dev.hearth.ui.members;
 
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.RelativeTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,7 +21,7 @@ import java.util.stream.Stream;
  * @param seconds how long the API server was unreachable
  * @param downtimes the other measurements of the same test
  */
-record LastFailoverTest(Instant at, String seconds, List<StepFact.Downtime> downtimes) {
+public record LastFailoverTest(Instant at, String seconds, List<StepFact.Downtime> downtimes) {
     private static final StepId FAILOVER = StepId.of(WellKnownStepIds.FAILOVER);
 
     /**
@@ -25,7 +29,7 @@ record LastFailoverTest(Instant at, String seconds, List<StepFact.Downtime> down
      *
      * @param entries the journal of all runs
      */
-    static Optional<LastFailoverTest> find(List<JournalEntry> entries) {
+    public static Optional<LastFailoverTest> find(List<JournalEntry> entries) {
         return entries.reversed().stream()
                 .filter(entry -> entry.event() instanceof RunEvent.StepDone done
                         && done.step().equals(FAILOVER))
@@ -37,6 +41,16 @@ record LastFailoverTest(Instant at, String seconds, List<StepFact.Downtime> down
                                 entry.at(),
                                 failover.seconds(),
                                 findDowntimes(entries.subList(entries.lastIndexOf(entry), entries.size())))));
+    }
+
+    /** Returns a heading with the age of the test, followed by one line for each measurement. */
+    public String describe(Instant now, Texts texts) {
+        List<String> lines = new ArrayList<>();
+        lines.add(texts.get("done.failure.tested", Map.of("age", RelativeTime.format(at, now, texts))));
+        lines.add(texts.get("done.failure.tested.api", Map.of("seconds", seconds)));
+        downtimes.forEach(downtime -> lines.add(
+                texts.get("done.failure.tested." + downtime.service(), Map.of("seconds", downtime.seconds()))));
+        return String.join("\n• ", lines);
     }
 
     private static List<StepFact.Downtime> findDowntimes(List<JournalEntry> later) {
