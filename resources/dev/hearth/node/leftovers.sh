@@ -10,9 +10,11 @@ echo survey=1
 ours=
 for f in /usr/local/bin/k3s /usr/local/bin/k3s-killall.sh /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh \
     /etc/systemd/system/k3s.service /etc/systemd/system/k3s.service.env /etc/systemd/system/k3s-agent.service /etc/systemd/system/k3s-agent.service.env \
-    /etc/rancher/k3s /etc/rancher/node /var/lib/rancher/k3s; do
+    /etc/rancher/k3s /etc/rancher/node; do
   [ -e "$f" ] && { left file "$f"; ours=yes; }
 done
+# Without files, the directory is the user's mount point or belongs to the k3s-selinux package.
+[ -n "$(find /var/lib/rancher/k3s/ ! -type d 2>/dev/null | head -n 1)" ] && { left file /var/lib/rancher/k3s; ours=yes; }
 for f in kubectl crictl ctr; do [ "$(readlink "/usr/local/bin/$f" 2>/dev/null)" = k3s ] && left file "/usr/local/bin/$f"; done
 head -n 1 /etc/sysctl.d/90-hearth.conf 2>/dev/null | grep -q '^# Written by Hearth' && left file /etc/sysctl.d/90-hearth.conf
 command -v ufw >/dev/null && ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment 'Hearth\(:[a-z0-9.-]*\)\{0,1\}'\$/left=rule \1/p"

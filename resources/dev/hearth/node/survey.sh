@@ -100,6 +100,7 @@ systemctl show -p Id,LoadState,ActiveState k3s k3s-agent 2>/dev/null | awk -F= '
 [ -f /etc/rancher/k3s/config.yaml ] && say old.election "$(sed -n '/^ *#/d; s/.*election-timeout=\([0-9]\{1,6\}\).*/\1/p' /etc/rancher/k3s/config.yaml | head -n 1)"
 # Test for the data itself, because snapshots remain in the db directory after the etcd data is moved aside.
 { [ -d /var/lib/rancher/k3s/server/db/etcd ] || [ -e /var/lib/rancher/k3s/server/db/state.db ]; } && say old.data server
+grep -qs '^server:' /etc/rancher/k3s/config.yaml && say old.joining yes
 # The IP address that etcd last started with. The other members know it by that address.
 f=/var/lib/rancher/k3s/server/db/etcd/config
 [ -f "$f" ] && say old.address "$(awk '$1 == "advertise-client-urls:" {gsub(/https:\/\/|:2379.*/, "", $2); print $2; exit}' "$f")"

@@ -15,9 +15,11 @@ ip -o -4 addr show | awk -v a="$1/32" '$4 == a {print $2}' | while read -r d; do
 [ "$2" = all ] || exit 0
 
 ours=
-for f in /usr/local/bin/k3s /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh /etc/rancher/k3s /etc/rancher/node /var/lib/rancher/k3s; do
+for f in /usr/local/bin/k3s /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh /etc/rancher/k3s /etc/rancher/node; do
   [ -e "$f" ] && ours=yes
 done
+# Empty directories prove nothing, because the k3s-selinux package creates them too.
+[ -n "$(find /var/lib/rancher/k3s/ ! -type d 2>/dev/null | head -n 1)" ] && ours=yes
 if [ -n "$ours" ]; then
   awk '$2 ~ "^/var/lib/(rancher/k3s|kubelet)/" {print $2}' /proc/self/mounts | sort -r | while read -r m; do umount -f -l "$m"; done
   rm -rf /var/lib/rancher/k3s

@@ -17,6 +17,7 @@ enum K3sFatalLogPattern {
     CRITICAL_CONFIG("critical configuration value mismatch", ProblemCode.K3S_FLAGS_DIFFER),
     OTHER_TOKEN("bootstrap data already found and encrypted with different token", ProblemCode.K3S_TOKEN_CHANGED),
     REMOVED_MEMBER("data-dir used by this member must be removed", ProblemCode.K3S_MEMBER_REMOVED),
+    TOMBSTONE("tombstone file has been detected but --server is empty", ProblemCode.K3S_MEMBER_REMOVED),
     NOT_MEMBER("not a member of the etcd cluster", ProblemCode.K3S_NOT_MEMBER),
     PORT_TAKEN("bind: address already in use", ProblemCode.K3S_PORT_TAKEN),
     NO_SPACE("no space left on device", ProblemCode.K3S_DISK_FULL),

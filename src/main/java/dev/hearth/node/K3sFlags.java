@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +25,17 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
     /** The list flags that k3s also accepts as comma-separated values (k3s documentation, "k3s server"). */
     private static final Set<String> COMMA_SEPARATED = Set.of("tls-san", "disable", "node-ip");
 
+    /**
+     * The list flags that Hearth sets and that a command line extends instead of replacing (docs/facts.md, k3s: flags).
+     */
+    public static final Set<String> APPENDED_BY_COMMAND_LINE = Set.of("tls-san", "disable", "etcd-arg");
+
     private static final Pattern JSON_STRING = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
+
+    private static final Pattern JSON_ESCAPE = Pattern.compile("\\\\(?:u([0-9a-f]{4})|(.))");
+
+    /** A flag with one or two dashes, and its value if it follows an equals sign. */
+    private static final Pattern FLAG = Pattern.compile("--?([a-z][^=]*)(?:=(.*))?", Pattern.DOTALL);
 
     public K3sFlags {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
@@ -47,7 +59,12 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
         List<String> arguments = new ArrayList<>();
         Matcher text = JSON_STRING.matcher(json);
         while (text.find()) {
-            arguments.add(text.group(1).replaceAll("\\\\(.)", "$1"));
+            arguments.add(JSON_ESCAPE
+                    .matcher(text.group(1))
+                    .replaceAll(escape -> Matcher.quoteReplacement(
+                            escape.group(1) == null
+                                    ? escape.group(2)
+                                    : Character.toString(Integer.parseInt(escape.group(1), 16)))));
         }
         return ofArguments(arguments);
     }
@@ -55,21 +72,34 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
     /** Parses a command line such as {@code server --disable traefik --debug --tls-san=a}. */
     public static K3sFlags ofArguments(List<String> arguments) {
         TreeMap<String, List<String>> found = new TreeMap<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            String argument = arguments.get(i);
-            if (argument.startsWith("--")) {
-                int equals = argument.indexOf('=');
-                boolean valueFollows = equals < 0
-                        && i + 1 < arguments.size()
-                        && !arguments.get(i + 1).startsWith("--");
-                String value = equals > 0 ? argument.substring(equals + 1) : valueFollows ? arguments.get(++i) : "true";
-                found.computeIfAbsent(
-                                equals > 0 ? argument.substring(2, equals) : argument.substring(2),
-                                key -> new ArrayList<>())
-                        .add(value);
+        Deque<String> remaining = new ArrayDeque<>(arguments);
+        while (!remaining.isEmpty()) {
+            Matcher flag = FLAG.matcher(remaining.removeFirst());
+            if (flag.matches()) {
+                String value = flag.group(2) != null ? flag.group(2) : takeValue(flag.group(1), remaining);
+                found.computeIfAbsent(flag.group(1), key -> new ArrayList<>()).add(value);
             }
         }
         return new K3sFlags(found);
+    }
+
+    /**
+     * Removes and returns the value of a flag. The value of a flag such as {@code kubelet-arg} may itself start with
+     * dashes, and the annotation may split it at its equals sign (docs/facts.md, k3s: flags).
+     */
+    private static String takeValue(String key, Deque<String> remaining) {
+        if (startsWithValue(remaining)) {
+            return remaining.removeFirst();
+        }
+        if (!key.endsWith("-arg") || remaining.isEmpty()) {
+            return "true";
+        }
+        String value = remaining.removeFirst();
+        return !value.contains("=") && startsWithValue(remaining) ? value + "=" + remaining.removeFirst() : value;
+    }
+
+    private static boolean startsWithValue(Deque<String> arguments) {
+        return !arguments.isEmpty() && !FLAG.matcher(arguments.getFirst()).matches();
     }
 
     public K3sFlags without(Set<String> keys) {

@@ -23,8 +23,8 @@ public final class K3sJournal {
 
     private static final int MAX_MESSAGE_LENGTH = 600;
 
-    /** k3s retries after at most 10 s, plus the time of the attempt. An error that is older has stopped. */
-    private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(20);
+    /** The slowest retry is that of an etcd join, which times out after 20 s. An error that is older has stopped. */
+    private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(23);
 
     /** How long an unrecognized error must last, because a healthy k3s logs many errors briefly. */
     private static final Duration MIN_UNRECOGNIZED_SPAN = Duration.ofSeconds(15);
@@ -33,11 +33,14 @@ public final class K3sJournal {
     private static final Pattern NOW = Pattern.compile("(?m)^now=([0-9]{1,12})$");
     private static final Pattern TOKEN = Pattern.compile("K10[0-9a-f]{64}::[^\\s\"\\\\]+");
 
-    /** An error of k3s (logrus) or Kubernetes (klog). The agent logs its configuration errors at the info level. */
+    /** An error of k3s (logrus) or Kubernetes (klog), or a failed attempt that k3s logs at the info level. */
     private static final Pattern ERROR =
-            Pattern.compile("^level=(error|fatal) |^[EF][0-9]{4} |Waiting to retrieve agent configuration");
+            Pattern.compile("^level=(error|fatal) |^[EF][0-9]{4} |Waiting to retrieve agent configuration"
+                    + "|Waiting to retrieve etcd cluster member list|Retrying etcd cluster join");
 
-    private static final Pattern FATAL = Pattern.compile("^level=fatal |^F[0-9]{4} |^Error: |^panic: |Failed at step ");
+    /** When a component fails, k3s exits without a fatal message and with status 0 (docs/facts.md, k3s: exiting). */
+    private static final Pattern FATAL =
+            Pattern.compile("^level=fatal |^F[0-9]{4} |^Error: |^panic: |Failed at step |Shutdown request received: ");
 
     /** Errors that another machine's request caused, and which say nothing about this node. */
     private static final List<String> CLIENT_ERRORS =

@@ -149,12 +149,22 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
                 raw.fields("old.unit").stream().anyMatch(fields -> fields.length == 2 && fields[1].equals("active")),
                 raw.first("old.config"),
                 raw.first("old.name"),
-                raw.all("old.data").contains("server"),
+                hasServerData(),
                 raw.all("old.data").contains("etcd"),
                 !raw.all("old.data").isEmpty(),
                 raw.first("old.restore").map(RestoreMarker::parse),
                 raw.first("old.authority"),
                 raw.number("old.election").map(Double::intValue));
+    }
+
+    /**
+     * k3s creates the etcd directory before it contacts the cluster, so on a joining server only etcd's write-ahead log
+     * proves membership (docs/facts.md, k3s: etcd directory).
+     */
+    private boolean hasServerData() {
+        List<String> data = raw.all("old.data");
+        return data.contains("server")
+                && (data.contains("etcd") || raw.first("old.joining").isEmpty());
     }
 
     /**

@@ -2,7 +2,7 @@
 package dev.hearth.preflight;
 
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.node.CgroupV1OptOut;
 import dev.hearth.port.Preflight.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,7 @@ final class CgroupVersionCheck {
      * @param k3sVersion the version that new nodes get; if it is unknown, a current one is assumed
      */
     static List<Finding> run(List<SurveyedNode> nodes, Optional<String> k3sVersion) {
-        boolean refused = k3sVersion
-                .flatMap(K3sVersion::parse)
-                .map(version -> version.major() > 1 || version.minor() >= 35)
-                .orElse(true);
+        boolean refused = CgroupV1OptOut.isRequiredBy(k3sVersion.orElse(""));
         NodeCheck check = NodeCheck.forNewNodes(
                 "os.cgroupv1",
                 node -> refused && node.survey().first("os.cgroup-v1").isEmpty()

@@ -62,6 +62,29 @@ class K3sJournalTest {
     }
 
     @Test
+    void showsFailedComponentAsExitMessage() throws Exception {
+        String shutdown = "level=error msg=\"Shutdown request received: \\\"flannel exited: no such device\\\"\"";
+        log(shutdown, 3);
+        log("level=info msg=\"Shutdown request received\"", 2);
+        assertEquals(shutdown, journal().findExitMessage().orElseThrow().detail());
+    }
+
+    @Test
+    void recognizesRemovedFirstServer() throws Exception {
+        log("level=fatal msg=\"Error: tombstone file has been detected but --server is empty: backup and delete\"", 1);
+        assertEquals(
+                ProblemCode.K3S_MEMBER_REMOVED,
+                journal().findKnownError().orElseThrow().code());
+    }
+
+    @Test
+    void showsEtcdJoinThatKeepsTimingOut() throws Exception {
+        String retry = "level=info msg=\"Retrying etcd cluster join: MemberAdd request timed out\"";
+        log(retry, 42, 21);
+        assertEquals(retry, journal().findRepeatingError().orElseThrow().detail());
+    }
+
+    @Test
     void ignoresErrorThatHasStopped() throws Exception {
         log(DISK_FULL, 45, 35, 25);
         assertEquals(Optional.empty(), journal().findRepeatingError());

@@ -5,37 +5,71 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisabledOnOs(OS.WINDOWS)
+/** Runs the uninstall and leftovers scripts on a temporary directory, with only file tools on the PATH. */
+@EnabledOnOs(OS.LINUX)
 class UninstallScriptIT {
+    private static final List<String> FILE_TOOLS =
+            List.of("awk", "find", "grep", "head", "ls", "readlink", "rm", "rmdir", "sed", "sort");
 
-    /** Runs only the line that calls k3s-killall.sh, because the rest of the script would change this machine. */
+    private final Path root;
+
+    UninstallScriptIT(@TempDir Path root) {
+        this.root = root;
+    }
+
+    @BeforeEach
+    void setUpToolsAndSelinuxPackage() throws IOException {
+        Path bin = Files.createDirectory(root.resolve("bin"));
+        for (String tool : FILE_TOOLS) {
+            Files.createSymbolicLink(
+                    bin.resolve(tool),
+                    Stream.of("/usr/bin", "/bin")
+                            .map(folder -> Path.of(folder, tool))
+                            .filter(Files::exists)
+                            .findFirst()
+                            .orElseThrow());
+        }
+        writeScript("bin/tailscale", ": > routes-cleared");
+        writeScript("bin/yum", ": > package-removed");
+        for (String folder : List.of("rancher/k3s/agent/containerd", "rancher/k3s/data", "kubelet/pods", "cni")) {
+            Files.createDirectories(root.resolve("var/lib").resolve(folder));
+        }
+    }
+
     @Test
-    void stopsPodsWithoutClearingTailscaleRoutes(@TempDir Path folder) throws Exception {
-        Files.writeString(folder.resolve("killall"), "tailscale set --advertise-routes=\n: > stopped\nexit 0\n");
-        assertTrue(Files.writeString(folder.resolve("tailscale"), "#!/bin/sh\n: > cleared\n")
-                .toFile()
-                .setExecutable(true));
-        String call = NodeScripts.UNINSTALL
-                .lines()
-                .filter(line -> line.contains("k3s-killall.sh") && line.contains(">/dev/null"))
-                .findFirst()
-                .orElseThrow();
-        ProcessBuilder shell = new ProcessBuilder(
-                        "/bin/sh", "-c", call.replace("/usr/local/bin/k3s-killall.sh", "./killall"))
-                .directory(folder.toFile());
-        shell.environment().put("PATH", folder.toString());
-        assertEquals(0, shell.start().waitFor());
-        assertTrue(Files.exists(folder.resolve("stopped")));
-        assertFalse(Files.exists(folder.resolve("cleared")));
+    void removesK3sButKeepsTailscaleRoutesAndSelinuxPackage() throws Exception {
+        writeScript("usr/local/bin/k3s-killall.sh", "tailscale set --advertise-routes=\n: > pods-stopped\nexit 0");
+        writeScript("usr/local/bin/k3s-uninstall.sh", "usr/local/bin/k3s-killall.sh\nyum remove -y k3s-selinux");
+        writeScript("var/lib/rancher/k3s/data/k3s-server", "");
+        assertTrue(run(NodeScripts.LEFTOVERS).contains("left=file " + root + "/var/lib/rancher/k3s\n"));
+
+        run(NodeScripts.UNINSTALL);
+        assertTrue(Files.exists(root.resolve("pods-stopped")));
+        assertFalse(Files.exists(root.resolve("routes-cleared")));
+        assertFalse(Files.exists(root.resolve("package-removed")));
+        assertEquals("survey=1\nend=ok\n", run(NodeScripts.LEFTOVERS));
+    }
+
+    /** The same applies to a disk that is mounted at the data directory, which cannot be removed. */
+    @Test
+    void doesNotTakeEmptyDirectoriesForK3s() throws Exception {
+        writeScript("var/lib/kubelet/file-of-kubeadm", "");
+        assertEquals("survey=1\nend=ok\n", run(NodeScripts.LEFTOVERS));
+        run(NodeScripts.UNINSTALL);
+        assertTrue(Files.exists(root.resolve("var/lib/kubelet/file-of-kubeadm")));
     }
 
     @Test
@@ -63,5 +97,25 @@ class UninstallScriptIT {
         assertEquals(
                 "delete allow from 10.42.0.0/16 comment Hearth\ndelete allow from 192.168.5.77 comment Hearth:node3\n",
                 Files.readString(folder.resolve("deleted")));
+    }
+
+    private void writeScript(String path, String body) throws IOException {
+        Path file = root.resolve(path);
+        Files.createDirectories(file.getParent());
+        assertTrue(Files.writeString(file, "#!/bin/sh\n" + body + "\n").toFile().setExecutable(true));
+    }
+
+    /** Runs a script with each absolute path, except those in /dev, moved below the temporary directory. */
+    private String run(String script) throws Exception {
+        String confined =
+                script.replaceAll("(?m)^PATH=.*$", "").replaceAll("(?<=[\\s\"'=>^])/(?!dev/)(?=[a-z(])", root + "/");
+        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-c", confined, "hearth", "192.168.5.200", "all")
+                .directory(root.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        shell.environment().put("PATH", root.resolve("bin").toString());
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor());
+        return output;
     }
 }

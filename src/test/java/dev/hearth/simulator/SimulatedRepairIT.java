@@ -235,11 +235,11 @@ class SimulatedRepairIT {
 
     @Test
     void reportsConflictingFlagInUnit() throws Exception {
-        homelab.setK3sCommand("node3", "server --disable traefik");
+        homelab.setK3sCommand("node3", "server --flannel-iface wlan0");
         assertEquals(RunEvent.Outcome.FAILED, apply());
         assertEquals(List.of(ProblemCode.K3S_SETTING_FOREIGN), failureCodes());
         assertTrue(
-                describeFailures().contains("--disable traefik")
+                describeFailures().contains("--flannel-iface wlan0")
                         && describeFailures().contains("/etc/systemd/system/k3s.service"),
                 this::describeFailures);
         homelab.setK3sCommand("node3", "server");

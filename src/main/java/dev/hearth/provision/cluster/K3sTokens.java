@@ -63,9 +63,9 @@ public final class K3sTokens {
         return end < 0 ? text : text.substring(0, end);
     }
 
-    /** Returns the part after the last colon. */
+    /** Returns the part after the CA hash and the user name. A password that the user chose may contain colons. */
     public static String password(String token) {
-        return token.substring(token.lastIndexOf(':') + 1);
+        return token.replaceFirst("^K10[^:]*::[^:]*:", "");
     }
 
     private static Optional<String> read(NodeClient shell, String path) throws ProblemException, InterruptedException {

@@ -110,9 +110,9 @@ final class PrepareNodeStep implements Step, ScriptExportable {
         return tooLow.isEmpty() || (context.wasApplied() && writtenLimits().containsAll(tooLow.keySet()));
     }
 
+    /** A running k3s proves that its version needs no opt-out. An upgrade adds it when the new version does. */
     private boolean lacksCgroupV1OptOut(NodeFacts facts) throws ProblemException, InterruptedException {
-        return CgroupV1OptOut.isNeeded(facts)
-                && ports.shell(node).readFile(CgroupV1OptOut.PATH).isEmpty();
+        return !facts.k3s().active() && CgroupV1OptOut.isMissing(facts, ports.shell(node));
     }
 
     /** Returns the limits that Hearth's sysctl file sets. */
@@ -164,7 +164,7 @@ final class PrepareNodeStep implements Step, ScriptExportable {
             shell.runChecked(NodeCommands.loadSysctl(K3sPaths.SYSCTL));
         }
         if (lacksCgroupV1OptOut(context.require(OutputKeys.facts(node.name())))) {
-            shell.writeFile(CgroupV1OptOut.PATH, "0600", Secret.of(CgroupV1OptOut.CONTENT));
+            CgroupV1OptOut.write(shell);
         }
         if (hasStaleMirrors()) {
             // Empty the file instead of deleting it: its modification time tells ReloadK3sStep that k3s has not read

@@ -73,8 +73,10 @@ public final class TakeSnapshotStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         ports.shell(context.require(OutputKeys.EXISTING_CLUSTER).leadServer())
                 .runChecked(EtcdSnapshotCommands.save(name))
-                .stdout()
+                .stderr()
                 .lines()
+                // k3s warns about each key in config.yaml that is not a flag of this command.
+                .filter(line -> !line.contains("Unknown flag"))
                 .map(LocalizableMessage::verbatim)
                 .forEach(context::log);
     }

@@ -15,6 +15,7 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.CgroupV1OptOut;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.port.ArtifactRepository;
@@ -85,10 +86,14 @@ final class UpgradeNodeStep implements Step {
                     uploaded
                             ? List.of()
                             : List.of(new PlannedChange(PlannedChange.Verb.UPLOAD, K3sPaths.BINARY, node.name())));
+            if (lacksCgroupV1OptOut(context)) {
+                changes.add(new PlannedChange(PlannedChange.Verb.WRITE, CgroupV1OptOut.PATH, node.name()));
+            }
             changes.add(restart.change());
-            return new ProbeResult.Needed(
+            return restart.explain(
+                    context,
                     running.map(MessageKey.RUNNING_VERSION::of).orElse(MessageKey.NOT_FOUND.of("Node " + node.name())),
-                    changes);
+                    changes.toArray(PlannedChange[]::new));
         }
         // Check this even if an earlier run upgraded the node. The next node must wait until this one is back.
         Optional<LocalizableMessage> missing = restart.findUnmetCondition(context);
@@ -101,6 +106,10 @@ final class UpgradeNodeStep implements Step {
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         NodeClient shell = ports.shell(node);
+        // The opt-out comes first, because a reboot after the upload would start the new version.
+        if (lacksCgroupV1OptOut(context)) {
+            CgroupV1OptOut.write(shell);
+        }
         if (!hasNewBinary(shell, context)) {
             ArtifactRepository.CachedFile binary = binary(context);
             shell.host()
@@ -112,6 +121,11 @@ final class UpgradeNodeStep implements Step {
                             TransferMessages.progress(context));
         }
         restart.restart(context);
+    }
+
+    private boolean lacksCgroupV1OptOut(StepContext context) throws ProblemException, InterruptedException {
+        return CgroupV1OptOut.isRequiredBy(version)
+                && CgroupV1OptOut.isMissing(context.require(OutputKeys.facts(node.name())), ports.shell(node));
     }
 
     private boolean hasNewBinary(NodeClient shell, StepContext context) throws ProblemException, InterruptedException {

@@ -40,7 +40,9 @@ public final class SimulatedCluster {
     private static final Duration NODE_MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
 
     private static final String CA = "cHJhY3RpY2UgQ0E=";
-    private static final String CA_HASH = Sha256.hexOf(Base64.getDecoder().decode(CA));
+    /** The checksum of the CA file. */
+    static final String CA_FINGERPRINT = Sha256.hexOf(Base64.getDecoder().decode(CA));
+
     private final SimulatedWorld world;
     private final SimulatedKubeVip kubeVip;
     private final SimulatedSealedSecrets sealedSecrets;
@@ -59,6 +61,7 @@ public final class SimulatedCluster {
     /** The state that each snapshot stands for, by the content of its file. A downloaded copy outlives the nodes. */
     private final Map<String, EtcdState> snapshotStates = new HashMap<>();
 
+    private String caHash = CA_FINGERPRINT;
     private String agentPassword = "";
     private boolean etcdFull;
 
@@ -121,19 +124,27 @@ public final class SimulatedCluster {
     }
 
     public String caHash() {
-        return CA_HASH;
+        return caHash;
+    }
+
+    /**
+     * Simulates a custom CA bundle, for which tokens hash the root certificate and not the file. Call it before k3s
+     * starts.
+     */
+    public void useCaBundle() {
+        caHash = Sha256.hexOf("practice root CA".getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the server token in its full form, {@code K10<CA hash>::server:<password>}. */
     public String token() {
-        return "K10" + CA_HASH + "::server:practice";
+        return "K10" + caHash + "::server:practice";
     }
 
     /**
      * Returns the token with which agents join. This is the server token if the first server was given no agent token.
      */
     String agentToken() {
-        return agentPassword.isEmpty() ? token() : "K10" + CA_HASH + "::node:" + agentPassword;
+        return agentPassword.isEmpty() ? token() : "K10" + caHash + "::node:" + agentPassword;
     }
 
     /** Sets the agent password from the flags of the server that initializes the cluster. */

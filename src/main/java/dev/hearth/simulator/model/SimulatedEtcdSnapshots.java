@@ -99,7 +99,7 @@ public final class SimulatedEtcdSnapshots {
                 .getLast();
         files.put(
                 directory + "/" + name, new StoredSnapshot(now, world.cluster().saveSnapshot()));
-        return success("level=info msg=\"Snapshot " + name + " saved.\"\n");
+        return new CommandResult(0, "", "level=info msg=\"Snapshot " + name + " saved.\"\n");
     }
 
     /** Starts a cluster reset. If one is already running, the caller waits for that one instead. */

@@ -3,6 +3,7 @@ package dev.hearth.simulator.model;
 
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.DeprecatedApi;
+import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.node.K3sConfig;
 import dev.hearth.node.K3sFlags;
@@ -276,17 +277,24 @@ public final class SimulatedK3sService {
         }
         Optional<String> error = findStartupError(now);
         Optional<String> retried = error.isPresent() ? Optional.empty() : findRetriedError(now);
+        Optional<String> componentError = findComponentError();
         if (retried.isPresent()) {
             log(now, retried.get());
             nextRetry = now.plus(RETRY_INTERVAL);
         } else if (error.isPresent()) {
-            log(now, "level=fatal msg=\"" + error.get() + "\"");
-            phase = Phase.RESTARTING;
-            since = now;
+            exit(now, "level=fatal msg=\"Error: " + error.get() + "\"");
+        } else if (componentError.isPresent()) {
+            exit(now, "level=error msg=\"Shutdown request received: \\\"" + componentError.get() + "\\\"\"");
         } else if (!now.isBefore(since.plus(startupTime(joining)))
                 && world.cluster().canReachQuorum(node, now)) {
             finishStartup(now, joining);
         }
+    }
+
+    private void exit(Instant now, String line) {
+        log(now, line);
+        phase = Phase.RESTARTING;
+        since = now;
     }
 
     private void startProcess(Instant now) {
@@ -296,6 +304,9 @@ public final class SimulatedK3sService {
         nextRetry = Instant.MIN;
         version = SimulatedArtifactRepository.installedK3sVersion(node);
         requestedDeprecatedApis.clear();
+        if (isServer()) {
+            node.createEtcdDirectory();
+        }
         flags = new SimulatedK3sSettings(node, command).read().orElse(flags);
         log(now, "level=info msg=\"Starting k3s\"");
     }
@@ -370,16 +381,32 @@ public final class SimulatedK3sService {
             return Optional.of(
                     "failed to validate server configuration: critical configuration value mismatch between servers");
         }
-        if (cluster.isReplaced(node)) {
-            return Optional.of("ETCD join failed: duplicate node name found, please use a unique name for this node");
+        return Optional.empty();
+    }
+
+    /** Returns the error of a component that shuts k3s down without a fatal message (docs/facts.md, k3s: exiting). */
+    private Optional<String> findComponentError() {
+        if (isServer() && needsToJoin() && world.cluster().isReplaced(node)) {
+            return Optional.of(
+                    "etcd cluster join failed: duplicate node name found, please use a unique name for this node");
         }
-        return cluster.hasLearner(now)
-                ? Optional.of("etcdserver: too many learner members in cluster")
+        boolean refusesCgroupV1 =
+                K3sVersion.parse(version).filter(found -> found.minor() >= 35).isPresent();
+        return refusesCgroupV1 && node.usesCgroupV1() && !node.allowsCgroupV1()
+                ? Optional.of(
+                        "kubelet exited: failed to validate kubelet configuration, error: kubelet is configured to not run on a host using cgroup v1")
                 : Optional.empty();
     }
 
     /** Returns the journal line of an error after which k3s stays in the "activating" state and retries. */
     private Optional<String> findRetriedError(Instant now) {
+        if (isServer()
+                && needsToJoin()
+                && !world.cluster().isReplaced(node)
+                && world.cluster().hasLearner(now)) {
+            return Optional.of(
+                    "level=info msg=\"Waiting for other members to finish joining etcd cluster: etcdserver: too many learner members in cluster\"");
+        }
         Optional<String> connectionError = !isServer() && needsToJoin() ? findConnectionError(now) : Optional.empty();
         return connectionError
                 .map(error -> "level=error msg=\"Failed to validate connection to cluster at " + setting("server")
@@ -419,7 +446,10 @@ public final class SimulatedK3sService {
             return Optional.of(
                     "CA cert validation failed: x509: certificate has expired or is not yet valid: current time is before the certificate's");
         }
-        if (world.hasFault(SimulatedFault.SAN_MISSING) && !cluster.sans().contains(host)) {
+        // An agent connects through its local load balancer, so it needs only the SAN 127.0.0.1.
+        if (isServer()
+                && world.hasFault(SimulatedFault.SAN_MISSING)
+                && !cluster.sans().contains(host)) {
             return Optional.of("CA cert validation failed: x509: certificate is valid for "
                     + String.join(", ", cluster.sans()) + ", not " + host);
         }

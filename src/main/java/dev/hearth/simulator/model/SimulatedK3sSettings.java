@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings that simulated k3s reads at startup: config.yaml, its drop-in files and the command line. Later sources
- * override earlier ones.
+ * override earlier ones, except that the command line extends lists.
  */
 record SimulatedK3sSettings(SimulatedNode node, String command) {
     private static final String DROP_IN_FOLDER = K3sPaths.CONFIG + ".d";
@@ -28,7 +29,15 @@ record SimulatedK3sSettings(SimulatedNode node, String command) {
             TreeMap<String, List<String>> all = new TreeMap<>(flags.values());
             node.listFolder(DROP_IN_FOLDER)
                     .forEach(path -> readFlags(path).ifPresent(dropIn -> all.putAll(dropIn.values())));
-            all.putAll(K3sFlags.ofArguments(commandArgs()).values());
+            K3sFlags.ofArguments(commandArgs())
+                    .values()
+                    .forEach((key, values) -> all.merge(
+                            key,
+                            values,
+                            (configured, given) -> K3sFlags.APPENDED_BY_COMMAND_LINE.contains(key)
+                                    ? Stream.concat(configured.stream(), given.stream())
+                                            .toList()
+                                    : given));
             return new K3sFlags(all);
         });
     }

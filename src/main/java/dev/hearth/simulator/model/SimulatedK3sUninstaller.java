@@ -2,6 +2,7 @@
 package dev.hearth.simulator.model;
 
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.node.CgroupV1OptOut;
 import dev.hearth.node.K3sPaths;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,7 @@ final class SimulatedK3sUninstaller {
             K3sPaths.KUBECONFIG,
             K3sPaths.TOKEN,
             K3sPaths.AGENT_TOKEN,
+            CgroupV1OptOut.PATH,
             K3sPaths.SYSCTL);
     private final SimulatedWorld world;
     private final SimulatedNode node;

@@ -40,6 +40,11 @@ public final class SimulatedNode {
     /** Whether the node has etcd data from any cluster. */
     private boolean hasEtcdData;
 
+    /** Whether the etcd directory exists. A server creates it at startup, even if it then fails to join. */
+    private boolean hasEtcdDirectory;
+
+    private boolean usesCgroupV1;
+
     private @Nullable SimulatedEtcdSnapshots snapshots;
     /** Distinguishes the successive installations at this address. */
     private int installationId;
@@ -77,6 +82,31 @@ public final class SimulatedNode {
 
     void setEtcdData(boolean present) {
         hasEtcdData = present;
+        hasEtcdDirectory = present;
+    }
+
+    boolean hasEtcdDirectory() {
+        return hasEtcdDirectory;
+    }
+
+    void createEtcdDirectory() {
+        hasEtcdDirectory = true;
+    }
+
+    /** Makes this a node that boots with cgroup v1, such as one with RHEL 8. */
+    public void useCgroupV1() {
+        usesCgroupV1 = true;
+    }
+
+    boolean usesCgroupV1() {
+        return usesCgroupV1;
+    }
+
+    /** Returns whether a kubelet drop-in allows cgroup v1. */
+    boolean allowsCgroupV1() {
+        return listFolder(K3sPaths.DATA + "/agent/etc/kubelet.conf.d").stream()
+                .flatMap(path -> file(path).stream())
+                .anyMatch(file -> file.text().contains("failCgroupV1: false"));
     }
 
     public String name() {
@@ -174,7 +204,7 @@ public final class SimulatedNode {
         modificationTimes.clear();
         images.clear();
         hasK3sData = false;
-        hasEtcdData = false;
+        setEtcdData(false);
         installationId++;
         diskId++;
         snapshots = new SimulatedEtcdSnapshots(world, this);
@@ -187,7 +217,7 @@ public final class SimulatedNode {
         files.keySet().removeIf(path -> path.startsWith(K3sPaths.DATA));
         images.clear();
         hasK3sData = false;
-        hasEtcdData = false;
+        setEtcdData(false);
         diskId++;
     }
 

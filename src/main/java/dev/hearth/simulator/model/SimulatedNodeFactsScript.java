@@ -67,6 +67,10 @@ final class SimulatedNodeFactsScript {
         String facts = SimulatedRemediation.hasFault(world, node, SimulatedFault.ETCD_DISK_FULL)
                 ? STATIC_FACTS.replace("res.disk=104857600", "res.disk=0")
                 : STATIC_FACTS;
+        if (node.usesCgroupV1()) {
+            facts = facts.replace(
+                    "os.cgroup=v2", node.allowsCgroupV1() ? "os.cgroup=v1\nos.cgroup-v1=allowed" : "os.cgroup=v1");
+        }
         StringBuilder text = new StringBuilder("survey=1\nshell.tmp=yes\n")
                 .append(
                         SimulatedRemediation.hasFault(world, node, SimulatedFault.NO_MEMORY_CGROUP)
@@ -101,7 +105,7 @@ final class SimulatedNodeFactsScript {
                 && node.file(K3sPaths.BINARY).isPresent()) {
             appendFact(text, "old.k3s", SimulatedArtifactRepository.installedK3sVersion(node));
         }
-        appendK3sFacts(text, node, world.cluster().caHash());
+        appendK3sFacts(text, node, world.cluster());
         for (String address : splitArgument(args, 1)) {
             Optional<String> mac = Ipv4.parse(address).flatMap(ip -> world.resolveMac(ip, receivedAt));
             mac.ifPresent(found -> appendFact(text, "net.pong", address));
@@ -118,12 +122,8 @@ final class SimulatedNodeFactsScript {
         return text.append("end=ok\n").toString();
     }
 
-    /**
-     * Appends the facts about an existing k3s installation.
-     *
-     * @param caHash the hash of the cluster CA that agents trust; a server's own token contains the same hash
-     */
-    private static void appendK3sFacts(StringBuilder text, SimulatedNode node, String caHash) {
+    /** Appends the facts about an existing k3s installation. */
+    private static void appendK3sFacts(StringBuilder text, SimulatedNode node, SimulatedCluster cluster) {
         String unit = node.service().unit();
         if (!unit.isEmpty()) {
             String active = node.service()
@@ -153,9 +153,17 @@ final class SimulatedNodeFactsScript {
                 .flatMap(config -> config.lists().getOrDefault("etcd-arg", List.of()).stream())
                 .filter(item -> item.startsWith(ELECTION_TIMEOUT_PREFIX))
                 .forEach(item -> appendFact(text, "old.election", item.substring(ELECTION_TIMEOUT_PREFIX.length())));
+        if (node.service()
+                .config()
+                .filter(config -> config.values().containsKey("server"))
+                .isPresent()) {
+            appendFact(text, "old.joining", "yes");
+        }
+        if (node.hasEtcdDirectory()) {
+            appendFact(text, "old.data", "server");
+        }
         if (node.hasK3sData()) {
             if (node.hasEtcdData()) {
-                appendFact(text, "old.data", "server");
                 appendFact(text, "old.data", "etcd");
                 node.service()
                         .flags()
@@ -171,7 +179,8 @@ final class SimulatedNodeFactsScript {
                     "old.authority",
                     node.file(K3sPaths.TOKEN)
                             .map(token -> token.text().replaceAll("^K10|::(?s:.*)", ""))
-                            .orElse(caHash));
+                            .filter(hash -> !hash.equals(cluster.caHash()))
+                            .orElse(SimulatedCluster.CA_FINGERPRINT));
         }
         node.file(K3sPaths.RESTORE_MARKER)
                 .ifPresent(

@@ -82,6 +82,15 @@ class ReloadK3sStepTest {
     }
 
     @Test
+    void allowsCommandLineThatExtendsLists() throws Exception {
+        setProcess("exec={ argv[]=/usr/local/bin/k3s server --disable metrics-server --tls-san k3s.lan ; }\n");
+        setNodeArguments(PLANNED_FLAGS + ",\"--disable\",\"metrics-server\",\"--tls-san\",\"k3s.lan\"");
+        assertInstanceOf(ProbeResult.Satisfied.class, probe());
+        setProcess("exec={ argv[]=/usr/local/bin/k3s server --flannel-iface wlan0 ; }\n");
+        assertInstanceOf(ProbeResult.Impossible.class, probe());
+    }
+
+    @Test
     void allowsAdditiveOverridesAndReportsConflicts() throws Exception {
         String path = "/etc/rancher/k3s/config.yaml.d/a.yaml";
         setProcess("drop=" + path + "\n");

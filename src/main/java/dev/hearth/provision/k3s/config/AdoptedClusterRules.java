@@ -28,7 +28,7 @@ public final class AdoptedClusterRules {
     /**
      * Settings that a joining server copies from the others. k3s compares some of them and refuses to join on a
      * difference ("critical configuration value mismatch", k3s pkg/daemons/config CriticalControlArgs). The rest cause
-     * trouble only when servers disagree.
+     * trouble only when servers disagree; for example, each server applies the packaged manifests with its own values.
      */
     private static final Set<String> CLUSTER_WIDE_SETTINGS = Set.of(
             "cluster-cidr",
@@ -50,6 +50,9 @@ public final class AdoptedClusterRules {
             "disable-kube-proxy",
             "disable-network-policy",
             "servicelb-namespace",
+            "default-local-storage-path",
+            "system-default-registry",
+            "helm-job-image",
             "etcd-arg",
             "kube-apiserver-arg",
             "kube-controller-manager-arg",

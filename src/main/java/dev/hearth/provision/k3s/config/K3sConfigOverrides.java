@@ -39,7 +39,8 @@ public record K3sConfigOverrides(Set<String> keys, Optional<Problem> conflict) {
         conflict = conflict.or(() -> Optional.ofNullable(
                         process.commandLineFlags().values().get("config"))
                 .map(path -> conflictProblem(node, process.unitFile(), "--config " + path.getLast())));
-        conflict = conflict.or(() -> findConflictingKey(process.commandLineFlags(), desired)
+        conflict = conflict.or(() -> findConflictingKey(
+                        process.commandLineFlags().without(K3sFlags.APPENDED_BY_COMMAND_LINE), desired)
                 .map(key -> conflictProblem(
                         node,
                         process.unitFile(),
