@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,15 +31,8 @@ class UninstallScriptIT {
 
     @BeforeEach
     void setUpToolsAndSelinuxPackage() throws IOException {
-        Path bin = Files.createDirectory(root.resolve("bin"));
         for (String tool : FILE_TOOLS) {
-            Files.createSymbolicLink(
-                    bin.resolve(tool),
-                    Stream.of("/usr/bin", "/bin")
-                            .map(folder -> Path.of(folder, tool))
-                            .filter(Files::exists)
-                            .findFirst()
-                            .orElseThrow());
+            writeScript("bin/" + tool, "PATH=/usr/bin:/bin\nexec " + tool + " \"$@\"");
         }
         writeScript("bin/tailscale", ": > routes-cleared");
         writeScript("bin/yum", ": > package-removed");
