@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Adds a node to an existing cluster. Each method takes the spec that already includes the new node. */
-public class AddNode {
+public final class AddNode {
     private final ClusterScopedAdapters ports;
     private final Preflight preflight;
 

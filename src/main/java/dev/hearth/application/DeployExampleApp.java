@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Commits an example app to the cluster's repository and waits until its HTTPS URL responds, or removes it again. */
-public class DeployExampleApp {
+public final class DeployExampleApp {
     private final ClusterScopedAdapters ports;
 
     public DeployExampleApp(ClusterScopedAdapters ports) {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Takes an etcd snapshot and saves it, encrypted, on this computer. Volume data is not included. */
-public class DownloadSnapshot {
+public final class DownloadSnapshot {
     private final ClusterScopedAdapters ports;
 
     public DownloadSnapshot(ClusterScopedAdapters ports) {

@@ -16,7 +16,7 @@ import java.time.ZoneId;
 import java.util.Locale;
 
 /** Exports the plan of a new cluster as a Bash script that can be read and run without Hearth. */
-public class ExportScript {
+public final class ExportScript {
     private final ClusterScopedAdapters ports;
 
     public ExportScript(ClusterScopedAdapters ports) {

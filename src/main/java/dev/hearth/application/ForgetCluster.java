@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Deletes what this computer stores about a cluster or draft. It contacts no machine, so the cluster keeps running. */
-public class ForgetCluster {
+public final class ForgetCluster {
     private final ClusterStore clusters;
     private final JournalStore journals;
     private final Keychain keychain;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Generates a plan from an existing cluster that Hearth did not create. Read-only. */
-public class ImportCluster {
+public final class ImportCluster {
     private final ClusterScopedAdapters ports;
     private final RemoteHosts hosts;
     private final KubernetesApiFactory apis;

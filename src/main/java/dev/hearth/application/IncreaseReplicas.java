@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Suggests and pushes commits that raise replica counts from two to three once a cluster has three nodes. */
-public class IncreaseReplicas {
+public final class IncreaseReplicas {
     private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Provides what a user needs to access a built cluster: the kubeconfig, the Argo CD login and the root CA. */
-public class ProvideClusterAccess {
+public final class ProvideClusterAccess {
     private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
     private final KubeconfigStore kubeconfigs;

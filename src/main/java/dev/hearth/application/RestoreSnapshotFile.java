@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Restores a downloaded etcd snapshot onto machines that have no cluster. Volume data is not restored. */
-public class RestoreSnapshotFile {
+public final class RestoreSnapshotFile {
     private final ClusterScopedAdapters ports;
     private final PlanFileStore planFiles;
     private final Supplier<Preflight> preflight;

@@ -11,7 +11,7 @@ import dev.hearth.provision.context.OffClusterServices;
 import java.util.Optional;
 
 /** Repairs a cluster, adds a new Sealed Secrets key and writes that key to the recovery kit. */
-public class RotateSealingKey {
+public final class RotateSealingKey {
     private final ClusterScopedAdapters ports;
 
     public RotateSealingKey(ClusterScopedAdapters ports) {

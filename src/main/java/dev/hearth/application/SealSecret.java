@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Encrypts Secret manifests for one cluster, as kubeseal does. The plaintext never leaves this computer. */
-public class SealSecret {
+public final class SealSecret {
     /** The largest input. A Secret holds at most 1 MiB, which base64 makes a third larger. */
     public static final int MAX_INPUT_BYTES = 4 << 20;
 

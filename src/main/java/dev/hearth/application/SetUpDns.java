@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * Makes the published host names resolve to the ingress IP, by creating the wildcard record at the DNS provider. It is
  * not part of a build, and reports every failure as a warning, because the user can always create the record by hand.
  */
-public class SetUpDns {
+public final class SetUpDns {
     private final DnsApiFactory apis;
     private final DnsLookup lookup;
     private final SecretStore secrets;

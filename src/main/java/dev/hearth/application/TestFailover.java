@@ -11,7 +11,7 @@ import dev.hearth.provision.failover.FailoverPlanFactory;
 import java.util.Optional;
 
 /** Measures how long the API server, HTTPS and cluster DNS are unavailable when the pod that serves each one stops. */
-public class TestFailover {
+public final class TestFailover {
     private final ClusterScopedAdapters ports;
 
     public TestFailover(ClusterScopedAdapters ports) {

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Removes k3s, and everything that Hearth wrote, from all nodes. */
-public class UninstallCluster {
+public final class UninstallCluster {
     private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
     private final KubeconfigStore kubeconfigs;

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Upgrades k3s by at most one minor version, one node at a time after an etcd snapshot, and then the components. */
-public class UpgradeCluster {
+public final class UpgradeCluster {
     private final ClusterScopedAdapters ports;
     private final CheckRecoveryKit recoveryKit;
 

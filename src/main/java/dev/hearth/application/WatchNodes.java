@@ -7,7 +7,7 @@ import dev.hearth.port.NodeWatch;
 import java.util.function.Consumer;
 
 /** Watches the nodes of a built cluster through its VIP. */
-public class WatchNodes {
+public final class WatchNodes {
     private final ClusterScopedAdapters ports;
 
     public WatchNodes(ClusterScopedAdapters ports) {

@@ -14,14 +14,11 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.secret.Secret;
-import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.port.ClusterStore;
-import dev.hearth.port.Keychain;
+import dev.hearth.ui.testing.RecordingKeychain;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +33,7 @@ class ForgetClusterTest {
     @TempDir
     Path root;
 
-    private final Set<String> inKeychain = new HashSet<>();
-    private Optional<Problem> keychainFailure = Optional.empty();
+    private final RecordingKeychain keychain = new RecordingKeychain();
     private Optional<Problem> journalFailure = Optional.empty();
     private ClusterStore clusters;
     private ForgetCluster forget;
@@ -47,7 +43,7 @@ class ForgetClusterTest {
         clusters = new FolderClusterStore(root.resolve("clusters"));
         clusters.save(ClusterDraft.empty().withName("home"));
         clusters.save(ClusterDraft.empty().withName("attic"));
-        forget = new ForgetCluster(clusters, new Journals(), new FakeKeychain());
+        forget = new ForgetCluster(clusters, new Journals(), keychain);
     }
 
     private List<String> names() throws ProblemException {
@@ -63,12 +59,13 @@ class ForgetClusterTest {
         for (String file : List.of("argocd-admin-password", "deploy-key", "home.kit.age", "kubeconfig")) {
             Files.createFile(clusters.folder("home").resolve(file));
         }
-        inKeychain.add("home");
+        keychain.add("home", Map.of());
         ForgetCluster.Inventory inventory = forget.inspect("home");
         assertEquals(
                 List.of("argocd-admin-password", "deploy-key", "draft.yaml", "home.kit.age", "kubeconfig"),
                 inventory.entries());
         assertEquals(List.of(StoredSecret.values()), inventory.secrets());
+        assertEquals(0, keychain.accessCount, "an access would prompt the user to unlock the keychain");
     }
 
     @Test
@@ -76,11 +73,12 @@ class ForgetClusterTest {
         Path folder = clusters.folder("home");
         Files.createFile(Files.createDirectories(folder.resolve("repository.git/objects"))
                 .resolve("pack"));
-        inKeychain.addAll(List.of("home", "attic"));
+        keychain.add("home", Map.of());
+        keychain.add("attic", Map.of());
         forget.forget("home");
         assertFalse(Files.exists(folder));
         assertEquals(List.of("attic"), names());
-        assertEquals(Set.of("attic"), inKeychain);
+        assertEquals(Set.of("attic"), keychain.entries().keySet());
     }
 
     @Test
@@ -95,7 +93,7 @@ class ForgetClusterTest {
 
     @Test
     void keepsClusterDuringRunOrIfKeychainIsLocked() throws Exception {
-        inKeychain.add("home");
+        keychain.add("home", Map.of());
         Files.createFile(clusters.folder("home").resolve("journal.jsonl"));
         journalFailure = Optional.of(Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of()));
         assertEquals(
@@ -103,9 +101,9 @@ class ForgetClusterTest {
                 assertThrows(ProblemException.class, () -> forget.forget("home"))
                         .problem()
                         .code());
-        assertEquals(Set.of("home"), inKeychain);
+        assertEquals(Set.of("home"), keychain.entries().keySet());
         journalFailure = Optional.empty();
-        keychainFailure = Optional.of(Problem.blocking(ProblemCode.KEYCHAIN_SILENT, Map.of()));
+        keychain.setLocked(true);
         assertEquals(
                 ProblemCode.KEYCHAIN_SILENT,
                 assertThrows(ProblemException.class, () -> forget.forget("home"))
@@ -126,31 +124,6 @@ class ForgetClusterTest {
         @Override
         public List<JournalEntry> history(String cluster) {
             return List.of();
-        }
-    }
-
-    private final class FakeKeychain implements Keychain {
-        @Override
-        public boolean isEnabledFor(String cluster) {
-            return inKeychain.contains(cluster);
-        }
-
-        @Override
-        public Optional<Map<SecretRef, Secret>> read(String cluster) {
-            throw new AssertionError("Reading would prompt the user to unlock the keychain");
-        }
-
-        @Override
-        public void store(String cluster, Map<SecretRef, Secret> secrets) {
-            inKeychain.add(cluster);
-        }
-
-        @Override
-        public void remove(String cluster) throws ProblemException {
-            if (keychainFailure.isPresent()) {
-                throw keychainFailure.get().asException();
-            }
-            inKeychain.remove(cluster);
         }
     }
 }

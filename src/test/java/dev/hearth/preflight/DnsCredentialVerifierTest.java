@@ -21,40 +21,45 @@ import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup;
 import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.data.SimulatedDnsRecords;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Uses a fake provider, fake DNS servers and a clock that advances only during sleeps. */
+/** Uses the simulator's DNS provider and name servers, and a clock that advances only during sleeps. */
 class DnsCredentialVerifierTest {
-    private static final String NAME = "_hearth-rehearsal.home.example.com";
+    private static final String NAME = "_hearth-rehearsal.lab.example.com";
     private String authority = "letsencrypt.org";
-    private final FakeDnsApi account = new FakeDnsApi();
-    private final FakeNameServers servers = new FakeNameServers();
-    private Instant now = Instant.EPOCH;
-    private final List<String> polls = new ArrayList<>();
-    private FakeSleeper sleeper = time -> now = now.plus(time);
+    private final StepFixture simulator = StepFixture.withEmptyNodes();
+    private final SimulatedHomelab homelab = simulator.homelab();
+    private final RecordingDnsApi account = new RecordingDnsApi();
+    private final RecordingNameServers servers = new RecordingNameServers();
 
-    private interface FakeSleeper {
+    private final List<String> polls = new ArrayList<>();
+    private Sleeper sleeper = simulator::advance;
+
+    private interface Sleeper {
         void sleep(Duration time) throws InterruptedException;
     }
 
     @Test
     void waitsForAllServersAndRemovesRecord() throws Exception {
-        account.texts.add("unrelated record");
+        addRecords("unrelated record");
         Result result = verify();
         assertEquals(
-                "TXT record visible on ns1.example.com (2.0 s), ns2.example.com (5.0 s)",
+                "TXT record visible on ns1.provider.example (2.0 s), ns2.provider.example (5.0 s)",
                 result.evidence().english());
         assertEquals(0, result.leftovers());
         assertNull(result.splitHorizon());
-        assertEquals(List.of("unrelated record"), account.texts);
+        assertEquals(List.of("unrelated record"), records());
         assertEquals(
-                "[ns1.example.com -, ns2.example.com -] [ns1.example.com (2.0 s), ns2.example.com (5.0 s)]",
+                "[ns1.provider.example -, ns2.provider.example -] [ns1.provider.example (2.0 s), ns2.provider.example (5.0 s)]",
                 polls.getFirst() + " " + polls.getLast());
         assertEquals(6, polls.size());
         assertTrue(account.closed);
@@ -62,7 +67,7 @@ class DnsCredentialVerifierTest {
 
     @Test
     void reportsEndOfCnameChainBeforeCreatingRecord() {
-        servers.cnames = Map.of("_acme-challenge.home.example.com", "a.example.net", "a.example.net", "b.example.net");
+        servers.cnames = Map.of("_acme-challenge.lab.example.com", "a.example.net", "a.example.net", "b.example.net");
         assertEquals(
                 "b.example.net",
                 assertFailsWith(ProblemCode.DNS_CHALLENGE_CNAME).args().get("found"));
@@ -71,7 +76,7 @@ class DnsCredentialVerifierTest {
 
     @Test
     void acceptsWildcardCname() throws Exception {
-        servers.cnames = Map.of("*.home.example.com", "router.example.net");
+        servers.cnames = Map.of("*.lab.example.com", "router.example.net");
         assertEquals(2, verify().servers().size());
     }
 
@@ -85,9 +90,9 @@ class DnsCredentialVerifierTest {
 
     @Test
     void removesLeftoverRecordsFirst() throws Exception {
-        account.texts.addAll(List.of("hearth-rehearsal=0123", "hearth-rehearsal=4567", "hearth-rehearsals are fun"));
+        addRecords("hearth-rehearsal=0123", "hearth-rehearsal=4567", "hearth-rehearsals are fun");
         assertEquals(2, verify().leftovers());
-        assertEquals(List.of("hearth-rehearsals are fun"), account.texts);
+        assertEquals(List.of("hearth-rehearsals are fun"), records());
     }
 
     @Test
@@ -97,26 +102,34 @@ class DnsCredentialVerifierTest {
         };
         assertThrows(InterruptedException.class, this::verify);
         assertEquals(1, account.added.size());
-        assertEquals(List.of(), account.texts);
+        assertEquals(List.of(), records());
         assertTrue(account.closed);
     }
 
     @Test
     void namesServerThatLacksRecordAndRemovesRecord() {
-        servers.delays = Map.of("ns1.example.com", Duration.ofSeconds(2));
+        servers.secondaryStale = true;
         Problem problem = assertFailsWith(ProblemCode.DNS_NOT_SEEN);
         assertEquals(
-                Map.of("name", NAME, "servers", "ns2.example.com", "seen", "ns1.example.com", "seconds", "30"),
+                Map.of(
+                        "name",
+                        NAME,
+                        "servers",
+                        "ns2.provider.example",
+                        "seen",
+                        "ns1.provider.example",
+                        "seconds",
+                        "30"),
                 problem.args());
-        assertEquals(List.of(), account.texts);
+        assertEquals(List.of(), records());
     }
 
     @Test
     void keepsPollingWhenServerIsUnreachable() {
-        servers.failure = Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", "ns2.example.com"))
+        servers.failure = Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", "ns2.provider.example"))
                 .withDetail("no answer");
         assertEquals(
-                "ns2.example.com: dns-unreachable no answer",
+                "ns2.provider.example: dns-unreachable no answer",
                 assertFailsWith(ProblemCode.DNS_NOT_SEEN).detail());
     }
 
@@ -139,15 +152,15 @@ class DnsCredentialVerifierTest {
 
     @Test
     void queriesServersOfDelegatedDomain() throws Exception {
-        servers.delegated = List.of("home.example.com");
+        servers.delegated = List.of("lab.example.com");
         verify();
-        assertEquals(List.of("home.example.com"), servers.queriedZones);
+        assertEquals(List.of("lab.example.com"), servers.queriedZones);
     }
 
     @Test
     void fallsBackToParentZone() throws Exception {
         verify();
-        assertEquals(List.of("home.example.com", "example.com"), servers.queriedZones);
+        assertEquals(List.of("lab.example.com", "example.com"), servers.queriedZones);
     }
 
     @Test
@@ -196,12 +209,13 @@ class DnsCredentialVerifierTest {
     }
 
     private Result verify() throws ProblemException, InterruptedException {
-        return new DnsCredentialVerifier((provider, secret) -> account, servers, () -> now, time -> sleeper.sleep(time))
+        return new DnsCredentialVerifier(
+                        (provider, secret) -> account, servers, simulator::now, time -> sleeper.sleep(time))
                 .test(
                         new Request(
                                 new DnsProvider.Cloudflare(),
                                 Secret.of("token"),
-                                "home.example.com",
+                                "lab.example.com",
                                 authority,
                                 Duration.ofSeconds(30),
                                 Duration.ofSeconds(1)),
@@ -217,37 +231,49 @@ class DnsCredentialVerifierTest {
         return problem;
     }
 
-    private final class FakeDnsApi implements DnsApi {
-        private final List<String> texts = new ArrayList<>();
+    private void addRecords(String... values) {
+        Stream.of(values).forEach(value -> homelab.world().dns().add(NAME, value, simulator.now()));
+    }
+
+    private List<String> records() {
+        return homelab.world().dns().txtValues(NAME, simulator.now());
+    }
+
+    /** The simulator's DNS provider, with a record of the writes and with permissions that a test can revoke. */
+    private final class RecordingDnsApi implements DnsApi {
         private final List<String> added = new ArrayList<>();
-        private Instant since = Instant.MAX;
         private boolean mayAdd = true;
         private boolean mayRemove = true;
         private boolean closed;
 
-        @Override
-        public DnsZone findZone(String name) {
-            return new DnsZone("Z1", "example.com");
+        private DnsApi delegate() throws ProblemException {
+            return homelab.dns().open(new DnsProvider.Cloudflare(), Secret.of("token"));
         }
 
         @Override
-        public List<String> listTxtRecords(DnsZone zone, String name) {
+        public DnsZone findZone(String name) throws ProblemException, InterruptedException {
+            return delegate().findZone(name);
+        }
+
+        @Override
+        public List<String> listTxtRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
             assertEquals(NAME, name);
-            return List.copyOf(texts);
+            return delegate().listTxtRecords(zone, name);
         }
 
         @Override
-        public void addTxtRecord(DnsZone zone, String name, String value) throws ProblemException {
+        public void addTxtRecord(DnsZone zone, String name, String value)
+                throws ProblemException, InterruptedException {
             requirePermission(mayAdd, "add");
-            texts.add(value);
+            delegate().addTxtRecord(zone, name, value);
             added.add(value);
-            since = now;
         }
 
         @Override
-        public void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException {
+        public void removeTxtRecord(DnsZone zone, String name, String value)
+                throws ProblemException, InterruptedException {
             requirePermission(mayRemove, "remove");
-            texts.remove(value);
+            delegate().removeTxtRecord(zone, name, value);
         }
 
         @Override
@@ -273,11 +299,12 @@ class DnsCredentialVerifierTest {
         }
     }
 
-    private final class FakeNameServers implements DnsLookup {
+    /** The simulator's name servers, with a record of the queried zones and with answers that a test can replace. */
+    private final class RecordingNameServers implements DnsLookup {
+        private final DnsLookup delegate = homelab.nameServers();
         private final List<String> queriedZones = new ArrayList<>();
         private List<String> delegated = List.of("example.com");
-        private Map<String, Duration> delays =
-                Map.of("ns1.example.com", Duration.ofSeconds(2), "ns2.example.com", Duration.ofSeconds(5));
+        private boolean secondaryStale;
         private Optional<List<String>> resolved = Optional.empty();
         private List<String> authorities = List.of();
         private Problem failure;
@@ -305,29 +332,27 @@ class DnsCredentialVerifierTest {
         }
 
         @Override
-        public List<NameServer> findAuthoritativeServers(String zone) throws ProblemException {
+        public List<NameServer> findAuthoritativeServers(String zone) throws ProblemException, InterruptedException {
             queriedZones.add(zone);
             if (!delegated.contains(zone)) {
                 throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", "com"))
                         .asException();
             }
-            return List.of(
-                    new NameServer("ns1.example.com", Ipv4.of("203.0.113.1")),
-                    new NameServer("ns2.example.com", Ipv4.of("203.0.113.2")));
+            return delegate.findAuthoritativeServers("example.com");
         }
 
         @Override
-        public List<String> queryTxt(NameServer server, String name) throws ProblemException {
-            if (failure != null && server.name().startsWith("ns2")) {
+        public List<String> queryTxt(NameServer server, String name) throws ProblemException, InterruptedException {
+            boolean secondary = server.equals(SimulatedDnsRecords.SECONDARY_SERVER);
+            if (secondary && failure != null) {
                 throw failure.asException();
             }
-            Duration delay = delays.get(server.name());
-            return delay == null || account.since.plus(delay).isAfter(now) ? List.of() : List.copyOf(account.texts);
+            return secondary && secondaryStale ? List.of() : delegate.queryTxt(server, name);
         }
 
         @Override
-        public List<String> resolveTxt(String name) {
-            return resolved.orElse(List.copyOf(account.texts));
+        public List<String> resolveTxt(String name) throws InterruptedException {
+            return resolved.isPresent() ? resolved.get() : delegate.resolveTxt(name);
         }
 
         @Override

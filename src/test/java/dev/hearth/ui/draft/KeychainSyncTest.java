@@ -17,7 +17,7 @@ import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.RecordingKeychain;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
@@ -35,7 +35,7 @@ class KeychainSyncTest {
     private static final Problem LOCKED =
             Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of()).withDetail("locked");
     private Consumer<Runnable> background = Runnable::run;
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final RecordingKeychain keychain = adapters.keychain;
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final Autosave autosave =

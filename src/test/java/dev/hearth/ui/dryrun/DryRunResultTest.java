@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.ClusterDraftValidator;
-import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
@@ -18,7 +16,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.IdleHomelab;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
 import java.util.Map;
@@ -28,19 +26,20 @@ import org.junit.jupiter.api.Test;
 class DryRunResultTest {
     private static final StepId CERTIFICATE = StepId.of(WellKnownStepIds.CERTIFICATE);
 
+    private final PreparedPlan prepared = IdleHomelab.buildPlan(UiSamples.draft());
+
     @Test
-    void listsChangesInPlanOrderRegardlessOfProbeOrder() throws Exception {
-        PreparedPlan prepared = new FakeAdapters()
-                .useCases()
-                .buildCluster()
-                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
-                                .spec())
-                        .orElseThrow());
+    void listsChangesInPlanOrderRegardlessOfProbeOrder() {
+
         DryRunResult result = DryRunResult.empty();
         for (String step : List.of(
-                "kube-vip", "node3/config", "node2/join-server", "node2/config", "node2/upload-k3s", "kubeconfig")) {
-            String target =
-                    step.startsWith("node") ? step.substring(0, 5) : step.equals("kubeconfig") ? "desktop" : "cluster";
+                "cluster/kube-vip",
+                "node3/config",
+                "node2/join-server",
+                "node2/config",
+                "node2/upload-k3s",
+                "desktop/kubeconfig")) {
+            String target = step.substring(0, step.indexOf('/'));
             result = result.with(
                     new RunEvent.StepWouldAct(
                             StepId.of(step),
@@ -63,13 +62,8 @@ class DryRunResultTest {
     }
 
     @Test
-    void reportsInstallStartedWhenNodeHasSatisfiedInstallStep() throws Exception {
-        PreparedPlan prepared = new FakeAdapters()
-                .useCases()
-                .buildCluster()
-                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
-                                .spec())
-                        .orElseThrow());
+    void reportsInstallStartedWhenNodeHasSatisfiedInstallStep() {
+
         DryRunResult fresh = DryRunResult.empty()
                 .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), StepObservation.NONE), prepared)
                 .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), StepObservation.NONE), prepared);
@@ -79,13 +73,8 @@ class DryRunResultTest {
     }
 
     @Test
-    void treatsWipedNodeAsDifferentMachine() throws Exception {
-        PreparedPlan prepared = new FakeAdapters()
-                .useCases()
-                .buildCluster()
-                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
-                                .spec())
-                        .orElseThrow());
+    void treatsWipedNodeAsDifferentMachine() {
+
         Map<StepId, StepObservation> before = new java.util.HashMap<>();
         prepared.spec()
                 .nodes()
@@ -115,28 +104,20 @@ class DryRunResultTest {
     }
 
     @Test
-    void attachesMissingSecretProblemToInputField() throws Exception {
-        PreparedPlan prepared = new FakeAdapters()
-                .useCases()
-                .buildCluster()
-                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
-                                .spec())
-                        .orElseThrow());
+    void attachesMissingSecretProblemToInputField() {
+
         Problem passphrase = Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519"));
         DryRunResult result = DryRunResult.empty()
                 .with(new RunEvent.StepFailed(StepId.of("node2/connect"), passphrase), prepared)
-                .with(new RunEvent.StepFailed(StepId.of("kube-vip"), passphrase), prepared);
+                .with(new RunEvent.StepFailed(StepId.of("cluster/kube-vip"), passphrase), prepared);
         assertEquals(
                 List.of(FieldPath.of("ssh.passphrase"), FieldPath.of("git.passphrase")),
                 result.problems().stream().map(Problem::field).toList());
     }
 
     @Test
-    void returnsEvidenceOnlyForSatisfiedSteps() throws Exception {
-        ClusterSpec spec = Optional.ofNullable(
-                        ClusterDraftValidator.validate(UiSamples.draft()).spec())
-                .orElseThrow();
-        PreparedPlan prepared = new FakeAdapters().useCases().buildCluster().plan(spec);
+    void returnsEvidenceOnlyForSatisfiedSteps() {
+
         assertEquals(
                 Optional.of(StepObservation.of(LocalizableMessage.verbatim("until 2027-01-01"))),
                 DryRunResult.empty()

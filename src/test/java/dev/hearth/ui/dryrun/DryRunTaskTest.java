@@ -12,7 +12,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.JournalEntry;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DryRunTaskTest {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final Deque<Runnable> fxQueue = new ArrayDeque<>();
     private final List<List<JournalEntry>> batches = new ArrayList<>();
     private final List<ProblemCode> failures = new ArrayList<>();

@@ -23,8 +23,8 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.DownloadEstimate;
+import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.ui.dryrun.DurationEstimate.Range;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.util.List;
@@ -87,7 +87,7 @@ class DurationEstimateTest {
                                         ClusterDraft.Rfc2136.empty()))
                                 : platform);
         return new PreparedPlan(
-                Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec()), FakeAdapters.releases(), plan);
+                Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec()), SimulatorFixtures.RELEASES, plan);
     }
 
     private static Optional<DownloadEstimate> downloadEstimate(

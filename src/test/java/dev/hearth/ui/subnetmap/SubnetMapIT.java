@@ -9,9 +9,9 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.network.AddressMap;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
@@ -40,7 +40,7 @@ import org.testfx.api.FxRobot;
 @ExtendWith(HeadlessToolkit.class)
 class SubnetMapIT {
     private final FxRobot robot = new FxRobot();
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private SessionFixture window;
     private Stage stage;
 

@@ -3,7 +3,6 @@ package dev.hearth.ui.testing;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.UseCases;
-import dev.hearth.application.WatchNodes;
 import dev.hearth.application.practice.SimulationSpeed;
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.LogLine;
@@ -25,7 +24,9 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.FailureDiagnostics;
+import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.port.NodeWatch;
+import dev.hearth.simulator.fixture.RecordingKubernetesApis;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class DeterministicAdapters extends ForwardingAdapters {
     private final DeterministicClock clock;
     private final PracticeAdapters practice;
     private final List<NodeWatch.Snapshot> snapshots = new CopyOnWriteArrayList<>();
+    private final RecordingKubernetesApis apis;
     private volatile boolean diagnosed;
     private volatile Consumer<NodeWatch.Snapshot> nodeListener = snapshot -> {};
 
@@ -56,6 +58,14 @@ public final class DeterministicAdapters extends ForwardingAdapters {
         super(practice);
         this.clock = clock;
         this.practice = practice;
+        apis = new RecordingKubernetesApis(practice.apis());
+        apis.interceptWatches((api, listener) -> {
+            nodeListener = listener;
+            return api.watchNodes(snapshot -> {
+                snapshots.add(snapshot);
+                listener.accept(snapshot);
+            });
+        });
     }
 
     /**
@@ -136,6 +146,11 @@ public final class DeterministicAdapters extends ForwardingAdapters {
     }
 
     @Override
+    public KubernetesApiFactory apis() {
+        return apis;
+    }
+
+    @Override
     public UseCases useCases() {
         return new DeterministicUseCases();
     }
@@ -156,21 +171,6 @@ public final class DeterministicAdapters extends ForwardingAdapters {
                             .map(step -> new SerializedStep(step, clock))
                             .toList();
                     return prepared.withPlan(Plan.of(steps, spec.order() == StepOrder.KEEP));
-                }
-            };
-        }
-
-        @Override
-        public WatchNodes watchNodes() {
-            return new WatchNodes(ports) {
-                @Override
-                public NodeWatch start(ClusterSpec spec, Consumer<NodeWatch.Snapshot> listener)
-                        throws ProblemException, InterruptedException {
-                    nodeListener = listener;
-                    return super.start(spec, snapshot -> {
-                        snapshots.add(snapshot);
-                        listener.accept(snapshot);
-                    });
                 }
             };
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -9,7 +10,7 @@ import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SshHostKey;
 import dev.hearth.simulator.SimulatedHomelab;
-import java.util.HashMap;
+import dev.hearth.simulator.model.SimulatedWorld;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,30 @@ public final class OnDemandHosts implements RemoteHosts {
     /** The paths of the key files that have a passphrase. */
     public final Set<String> encryptedKeys = new HashSet<>();
     /** Problems to throw, by host or by key path. */
-    public final Map<String, Problem> problems = new HashMap<>();
+    public final Map<String, Problem> problems = new ConcurrentHashMap<>();
 
     private final Map<String, RemoteHosts> nodes = new ConcurrentHashMap<>();
+
+    private final SimulatedWorld world;
+    private final RemoteHosts homelabHosts;
+
+    /** Creates hosts that belong to no homelab. */
+    public OnDemandHosts() {
+        this(IdleHomelab.create(0));
+    }
+
+    private OnDemandHosts(SimulatedHomelab homelab) {
+        this(homelab.world(), homelab.hosts());
+    }
+
+    /**
+     * Creates hosts whose commands run on the homelab's node if it has one of that name. The pinned keys are kept apart
+     * from the homelab's, so that tests can share it.
+     */
+    OnDemandHosts(SimulatedWorld world, RemoteHosts homelabHosts) {
+        this.world = world;
+        this.homelabHosts = homelabHosts;
+    }
 
     /** A hook that may block or be interrupted. */
     @FunctionalInterface
@@ -51,6 +73,16 @@ public final class OnDemandHosts implements RemoteHosts {
         for (String host : hosts) {
             pinKey(host, keyOf(host));
         }
+    }
+
+    /** Pins the current keys of a plan's nodes. */
+    public void trust(ClusterDraft plan) {
+        plan.nodes().forEach(node -> trust(node.host()));
+    }
+
+    /** Fails the logins to all of a plan's nodes. */
+    public void failLogins(ClusterDraft plan, Problem problem) {
+        plan.nodes().forEach(node -> problems.put(node.host(), problem));
     }
 
     /** Pins an old key for the hosts, so that their current keys count as changed. */
@@ -80,7 +112,14 @@ public final class OnDemandHosts implements RemoteHosts {
     public RemoteHost connect(SshAccess access) throws ProblemException, InterruptedException {
         var _ = onConnect.call();
         throwInjectedProblem(access.host());
-        return node(access.host()).connect(validAccess(access.host()));
+        SshAccess valid = validAccess(access.host());
+        // This connection also checks the host key.
+        RemoteHost standalone = node(access.host()).connect(valid);
+        if (world.findNode(access.host()).isEmpty()) {
+            return standalone;
+        }
+        homelabHosts.pin(valid, homelabHosts.fetchHostKey(valid));
+        return homelabHosts.connect(valid);
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -12,19 +14,22 @@ import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.fixture.ForwardingGitRemote;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The simulator's Git remotes, with a record of the opened targets and with injectable failures. */
 public final class RecordingGitRemotes implements GitRemoteFactory {
-    public final List<GitTarget> opened = new ArrayList<>();
+    public final List<GitTarget> opened = new CopyOnWriteArrayList<>();
     /** If present, the problem with which listing the branches fails. */
     public Optional<Problem> problem = Optional.empty();
 
     public boolean readOnly;
+
+    /** Whether a plan is running. Only its steps may read the credential; pages may not. */
+    volatile boolean runInProgress;
 
     private final SimulatedHomelab homelab;
 
@@ -64,8 +69,9 @@ public final class RecordingGitRemotes implements GitRemoteFactory {
             }
 
             @Override
-            public Map<String, Secret> readCredential() {
-                throw new AssertionError("a page must not read the repository's credential");
+            public Map<String, Secret> readCredential() throws ProblemException {
+                assertTrue(runInProgress, "a page must not read the repository's credential");
+                return super.readCredential();
             }
         };
     }

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
-/** The whole wizard on fake adapters. All work runs immediately on the calling thread. */
+/** The whole wizard on the simulator. All work runs immediately on the calling thread. */
 public final class SessionFixture {
-    public final FakeAdapters adapters;
+    public final InstrumentedAdapters adapters;
     public final WizardSession session;
     public final FakeDesktopIntegration desktop;
     /** The condition that screenshots wait for, evaluated on the FX thread. */
@@ -50,23 +50,23 @@ public final class SessionFixture {
         public void showAbout() {}
     }
 
-    private SessionFixture(FakeAdapters adapters, WizardSession session, FakeDesktopIntegration desktop) {
+    private SessionFixture(InstrumentedAdapters adapters, WizardSession session, FakeDesktopIntegration desktop) {
         this.adapters = adapters;
         this.session = session;
         this.desktop = desktop;
     }
 
     /** Creates the fixture. Call on the FX thread. */
-    public static SessionFixture create(FakeAdapters adapters) {
+    public static SessionFixture create(InstrumentedAdapters adapters) {
         return create(adapters, Runnable::run, Runnable::run);
     }
 
     /** Like {@link #create}, but slow work runs on separate threads. */
-    public static SessionFixture withBackgroundThreads(FakeAdapters adapters) {
+    public static SessionFixture withBackgroundThreads(InstrumentedAdapters adapters) {
         return create(adapters, UiThread.executor(), task -> Thread.ofVirtual().start(task));
     }
 
-    private static SessionFixture create(FakeAdapters adapters, Executor ui, Executor background) {
+    private static SessionFixture create(InstrumentedAdapters adapters, Executor ui, Executor background) {
         FakeDesktopIntegration desktop = new FakeDesktopIntegration();
         UiEnvironment environment = new UiEnvironment(
                 Texts.forLocale(Locale.ENGLISH),
@@ -91,7 +91,7 @@ public final class SessionFixture {
      * @param prepare puts the wizard into the desired state, on the FX thread
      */
     public static PageState screenshot(
-            String name, PageId page, FakeAdapters adapters, Consumer<SessionFixture> prepare) {
+            String name, PageId page, InstrumentedAdapters adapters, Consumer<SessionFixture> prepare) {
         SessionFixture window = Fx.get(() -> create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));

@@ -16,19 +16,26 @@ import dev.hearth.engine.state.RunState;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.ui.draft.DraftModel;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** A control plane on the simulator, built by the real use cases, for tests of the pages that show a cluster. */
+/** A cluster on the simulator, built by the real use cases, for tests of the pages that show a cluster. */
 public final class SimulatedCluster implements AutoCloseable {
+    /** The Git repository of {@link #sharedWithPlatform}. */
+    public static final String REPOSITORY = "https://git.example.com/ann/home.git";
+
+    private static final Map<String, SimulatedCluster> SHARED = new ConcurrentHashMap<>();
+
     public final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     public final DraftModel draft;
 
     /** Plans a control plane of up to four servers, and pins their host keys. */
     public SimulatedCluster(int servers) throws ProblemException, InterruptedException {
-        this(servers, plan -> plan.withPlatform(plan.platform().withScope("control-plane")));
+        this(servers, SimulatedCluster::withoutPlatform);
     }
 
     /** Plans a cluster from an edited copy of Practice mode's plan, which includes the platform components. */
@@ -46,11 +53,40 @@ public final class SimulatedCluster implements AutoCloseable {
         }
     }
 
+    private static ClusterDraft withoutPlatform(ClusterDraft plan) {
+        return plan.withPlatform(plan.platform().withScope("control-plane"));
+    }
+
     /** Returns a cluster whose build has succeeded. */
     public static SimulatedCluster built(int servers) throws ProblemException, InterruptedException {
         SimulatedCluster cluster = new SimulatedCluster(servers);
         assertEquals(Optional.of(RunEvent.Outcome.READY), cluster.build().outcome());
         return cluster;
+    }
+
+    /** Returns a cluster that is built only once for all tests. The caller must neither change nor close it. */
+    public static SimulatedCluster shared(int servers) {
+        return shared(servers + " servers", servers, SimulatedCluster::withoutPlatform);
+    }
+
+    /** Like {@link #shared(int)}, for three servers with the platform components and a Git repository. */
+    public static SimulatedCluster sharedWithPlatform() {
+        ClusterDraft.Git repository = new ClusterDraft.Git("https", REPOSITORY, "", "", "git");
+        return shared("platform", 3, plan -> plan.withPlatform(plan.platform().withGit(repository)));
+    }
+
+    private static SimulatedCluster shared(String key, int servers, UnaryOperator<ClusterDraft> edit) {
+        return SHARED.computeIfAbsent(key, _ -> {
+            try {
+                SimulatedCluster cluster = new SimulatedCluster(servers, edit);
+                assertEquals(
+                        Optional.of(RunEvent.Outcome.READY), cluster.build().outcome());
+                Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(cluster::close));
+                return cluster;
+            } catch (ProblemException | InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        });
     }
 
     public ClusterSpec spec() {

@@ -2,7 +2,6 @@
 package dev.hearth.ui.testing;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.DiscoveredDevice;
@@ -49,6 +48,12 @@ public final class UiSamples {
                         node("node1", "192.168.1.11"), node("node2", "192.168.1.12"), node("node3", "192.168.1.13")));
     }
 
+    /** Returns the sample draft on the simulator's LAN, for tests whose plans must run. */
+    public static ClusterDraft simulatedDraft() {
+        ClusterDraft practice = IdleHomelab.ADAPTERS.initialDraft();
+        return draft().withNetwork(practice.network()).withNodes(practice.nodes());
+    }
+
     /** Returns the journal of a run that made a change and was interrupted. */
     public static List<JournalEntry> interruptedRun(Instant startedAt) {
         return List.of(
@@ -58,62 +63,6 @@ public final class UiSamples {
                         startedAt.plusSeconds(9),
                         new RunEvent.StepActing(
                                 StepId.of("node1/upload-k3s"), 1, LocalizableMessage.verbatim("missing"), List.of())));
-    }
-
-    /** Returns the import result for a cluster that Hearth did not create. */
-    public static ClusterImportResult adoption() {
-        return adoption(
-                "192.168.1.200",
-                List.of(
-                        "Node node1: cluster-init true, disable traefik, tls-san 192.168.1.200",
-                        "apps/v1 Deployment media/jellyfin (jellyfin/jellyfin:10.10.3)",
-                        "apps/v1 DaemonSet kube-system/kube-vip-ds (ghcr.io/kube-vip/kube-vip:v0.8.7)"),
-                List.of());
-    }
-
-    /** Returns an import result without a VIP, as most installers leave a cluster. */
-    public static ClusterImportResult adoptionWithoutVip() {
-        return adoption(
-                "192.168.1.11",
-                List.of(
-                        "Node node1: cluster-init true",
-                        "apps/v1 Deployment media/jellyfin (jellyfin/jellyfin:10.10.3)",
-                        "apps/v1 Deployment kube-system/traefik (rancher/mirrored-library-traefik:3.6.1)"),
-                List.of(Problem.info(ProblemCode.ADOPT_NO_VIP, Map.of("node", "node1", "address", "192.168.1.11"))));
-    }
-
-    /** Returns an import result whose subnet has no space for the addresses that a plan needs. */
-    public static ClusterImportResult incompleteAdoption() {
-        ClusterImportResult complete = adoption();
-        ClusterDraft.Network lan = complete.draft().network();
-        return new ClusterImportResult(
-                complete.draft()
-                        .withNetwork(new ClusterDraft.Network(
-                                lan.subnet(), lan.gateway(), lan.dns(), "", lan.vip(), "", "", "")),
-                complete.unmanaged(),
-                List.of());
-    }
-
-    private static ClusterImportResult adoption(String api, List<String> untouched, List<Problem> remarks) {
-        List<ClusterDraft.Node> nodes = draft().nodes().stream()
-                .map(node -> new ClusterDraft.Node(
-                        node.name(), node.host(), "", "server", "", ClusterDraft.Ssh.empty(), "yes"))
-                .toList();
-        ClusterDraft.Network network = new ClusterDraft.Network(
-                "192.168.1.0/24",
-                "192.168.1.1",
-                "192.168.1.1",
-                "",
-                api,
-                "192.168.1.201-192.168.1.220",
-                "192.168.1.201",
-                "");
-        return new ClusterImportResult(
-                draft().withNetwork(network)
-                        .withNodes(nodes)
-                        .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")),
-                untouched,
-                remarks);
     }
 
     /**

@@ -5,16 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterImportResult;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.ImportableCluster;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
@@ -22,7 +24,6 @@ import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,12 +51,13 @@ class ClusterImportIT {
     @TempDir
     Path folder;
 
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final ImportableCluster cluster = new ImportableCluster();
+    private final InstrumentedAdapters adapters = cluster.adapters;
     private SessionFixture window;
     private Stage stage;
 
     private void open() {
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
+        adapters.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13");
         window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
@@ -88,11 +90,10 @@ class ClusterImportIT {
     private void submitImportForm() {
         click("#welcome-adoption");
         type("#name", "home");
-        window.desktop.chosenPath = Optional.of(Path.of("home.yaml"));
-        adapters.servers = Optional.empty();
+        window.desktop.chosenPath = Optional.of(ImportableCluster.LOOPBACK_KUBECONFIG);
         click("#adoption-kubeconfig");
         screenshot("welcome-adopt-kubeconfig", "#adoption-cancel");
-        adapters.servers = Optional.of(UiSamples.adoption().draft().nodes());
+        window.desktop.chosenPath = Optional.of(ImportableCluster.KUBECONFIG);
         click("#adoption-kubeconfig");
         type("#ssh-user", "admin");
         type("#ssh-sudo-secret", "canary-sudo");
@@ -102,7 +103,7 @@ class ClusterImportIT {
 
     @Test
     void opensImportedClusterOnDashboard() {
-        adapters.adoption = Optional.of(UiSamples.adoption());
+
         open();
         submitImportForm();
         screenshot("welcome-adopted", "#adoption-cancel");
@@ -117,7 +118,7 @@ class ClusterImportIT {
 
     @Test
     void opensImportedClusterWithoutVipOnDashboard() {
-        adapters.adoption = Optional.of(UiSamples.adoptionWithoutVip());
+        cluster.removeKubeVip();
         open();
         submitImportForm();
         screenshot("welcome-adopted-alone", "#adoption-cancel");
@@ -134,7 +135,7 @@ class ClusterImportIT {
 
     @Test
     void opensIncompleteImportOnPageThatNeedsInput() {
-        adapters.adoption = Optional.of(UiSamples.incompleteAdoption());
+        cluster.shrinkSubnet();
         open();
         submitImportForm();
         screenshot("welcome-adopted-questions", "#adoption-cancel");
@@ -146,15 +147,15 @@ class ClusterImportIT {
 
     @Test
     void skipsCompletePagesOfIncompleteImport() {
-        ClusterImportResult complete = UiSamples.adoption();
-        List<ClusterDraft.Node> nodes = new ArrayList<>(complete.draft().nodes());
-        nodes.set(2, new ClusterDraft.Node("node3", "", "", "agent", "", ClusterDraft.Ssh.empty(), "yes"));
-        adapters.adoption = Optional.of(
-                new ClusterImportResult(complete.draft().withNodes(nodes), complete.unmanaged(), List.of()));
+        cluster.simulator.apis.reportNodes(nodes -> nodes.stream()
+                .map(node -> node.name().equals("node3")
+                        ? new KubernetesNode("node3", node.conditions(), List.of(), node.kubeletVersion(), Map.of())
+                        : node)
+                .toList());
         open();
         click("#welcome-adoption");
         type("#name", "home");
-        type("#nodes-host", "192.168.1.11");
+        type("#nodes-host", "192.168.5.11");
         type("#ssh-user", "admin");
         click("#adoption-next");
         click("#adoption-next");
@@ -166,7 +167,8 @@ class ClusterImportIT {
 
     @Test
     void opensRecoveryKitOnlyWithCorrectPassphrase() throws Exception {
-        addKit(UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+        addKit(UiSamples.simulatedDraft()
+                .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
         open();
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern");
@@ -185,8 +187,8 @@ class ClusterImportIT {
     /** The previous cluster's keychain secrets are dropped, but the passphrase entered here is not. */
     @Test
     void keepsKitPassphraseAfterAnotherClusterWasOpen() throws Exception {
-        addKit(UiSamples.draft());
-        ClusterDraft attic = UiSamples.draft().withName("attic");
+        addKit(UiSamples.simulatedDraft());
+        ClusterDraft attic = UiSamples.simulatedDraft().withName("attic");
         adapters.keychain.add(
                 "attic",
                 SecretRetentionPolicy.selectForStorage(
@@ -215,7 +217,7 @@ class ClusterImportIT {
         adapters.hosts.forgetKeys();
         click("#welcome-adoption");
         type("#name", "home");
-        type("#nodes-host", "192.168.1.11");
+        type("#nodes-host", "192.168.5.11");
         type("#ssh-user", "admin");
         Fx.run(() -> window.session.view().lookup("#adoption-next").requestFocus());
         click("#adoption-next");
@@ -233,6 +235,7 @@ class ClusterImportIT {
     @ParameterizedTest
     @CsvSource({"1280,800", "1024,700"})
     void keepsDialogWithProblemInsideWindow(int width, int height) {
+        cluster.simulator.node("node1").delete(K3sPaths.KUBECONFIG);
         open();
         Fx.run(() -> {
             stage.setWidth(width);
@@ -243,7 +246,7 @@ class ClusterImportIT {
                 () -> stage.getScene().getWidth() == width && stage.getScene().getHeight() == height);
         click("#welcome-adoption");
         type("#name", "home");
-        type("#nodes-host", "192.168.1.11");
+        type("#nodes-host", "192.168.5.11");
         type("#ssh-user", "admin");
         click("#adoption-next");
         assertEquals(

@@ -23,7 +23,7 @@ import dev.hearth.ui.page.network.NetworkViewModel;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 /** Tests state that one page sets and another depends on. */
 class CrossPageStateTest {
     private static final String STRONG_PASSPHRASE = "lantern-orbit-mussel-thirteen";
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final PageContext context =
             new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
@@ -57,7 +57,7 @@ class CrossPageStateTest {
         nodes.onNavigateToProblem(wizard::navigateTo);
         review.setPreflightBlocker(nodes.preflight()::findBlocker);
         review.setInputBlocker(recovery::findPassphraseMismatch);
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77");
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77", "192.168.5.14");
         adapters.preflight = spec -> UiSamples.passingReport();
     }
 
@@ -81,7 +81,7 @@ class CrossPageStateTest {
 
         wizard.open(PageId.NODES);
         nodes.select(2);
-        nodes.field("nodes.host").textProperty().set("192.168.1.77");
+        nodes.field("nodes.host").textProperty().set("192.168.5.14");
         wizard.open(PageId.REVIEW);
         assertEquals(List.of(""), openCheckCodes(), "a different machine has not been checked");
         wizard.next();
@@ -95,7 +95,7 @@ class CrossPageStateTest {
 
     @Test
     void doesNotUseMismatchedPassphrase() {
-        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.addJournal("home", UiSamples.interruptedRun(UiSamples.NOW));
         toReview();
         wizard.open(PageId.RECOVERY);
         enterPassphrase("lantern-orbit-mussel-thirtene", STRONG_PASSPHRASE);
@@ -117,7 +117,8 @@ class CrossPageStateTest {
     }
 
     private void toReview() {
-        draft.set(UiSamples.draft());
+        adapters.hosts.trust(UiSamples.simulatedDraft());
+        draft.set(UiSamples.simulatedDraft());
         enterPassphrase(STRONG_PASSPHRASE, STRONG_PASSPHRASE);
         for (int page = 0; page < 4; page++) {
             wizard.next();

@@ -15,11 +15,12 @@ import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.SimulatedCluster;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageStatus;
@@ -45,11 +46,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Checks the ways between the cluster list, the dashboard and the wizard. */
 @ExtendWith(HeadlessToolkit.class)
 class DashboardNavigationIT {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private InstrumentedAdapters adapters = new InstrumentedAdapters();
     private WizardSession session;
     private Stage stage;
 
-    private void open(Function<FakeAdapters, SessionFixture> fixture, int nodes) {
+    private void open(Function<InstrumentedAdapters, SessionFixture> fixture, int nodes) {
         adapters.store.add(
                 new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), nodes, Optional.empty()));
         adapters.store.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
@@ -125,10 +126,14 @@ class DashboardNavigationIT {
 
     @Test
     void explainsWhyRepairIsUnavailable() {
-        adapters.accessProblem = Optional.of(
-                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin")));
+        SimulatedCluster cluster = SimulatedCluster.shared(3);
+        adapters = new InstrumentedAdapters(cluster);
+
+        adapters.hosts.failLogins(
+                cluster.draft.get(),
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "homelab")));
         open(SessionFixture::create, 3);
-        click("open-home");
+        click("open-practice");
         Fx.run(((MenuButton) find("cluster-more")).getItems().getFirst()::fire);
         assertTrue(find("maintenance-go").isDisabled());
         assertEquals(

@@ -10,10 +10,10 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HardcodedTextCheck;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class EveryPageIT {
         // the shared instance makes each thread create its own.
         Fx.run(GlyphLayoutManager::getInstance);
         try (AppFixture app = new AppFixture(
-                new FakeAdapters(),
+                new InstrumentedAdapters(),
                 new InMemoryPreferencesStore(),
                 Texts.forLocale(Locale.ENGLISH).withTransform(HardcodedTextCheck::pseudoLocalize))) {
             app.startPractice();

@@ -3,9 +3,9 @@ package dev.hearth.ui.window;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FxLatencyMonitor;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.WizardTour;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +26,7 @@ class FxLatencyBenchTest {
     }
 
     private static void measure(String round) {
-        try (AppFixture app = AppFixture.withRealTime(new FakeAdapters(), Texts.forLocale(Locale.ENGLISH));
+        try (AppFixture app = AppFixture.withRealTime(new InstrumentedAdapters(), Texts.forLocale(Locale.ENGLISH));
                 FxLatencyMonitor monitor = new FxLatencyMonitor()) {
             new WizardWalkthrough(app, page -> {
                         monitor.startStep(page.id());

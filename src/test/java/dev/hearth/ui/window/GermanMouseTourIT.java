@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.i18n.Texts;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.WizardTour;
 import dev.hearth.ui.wizard.PageId;
 import java.util.EnumSet;
@@ -25,7 +25,7 @@ class GermanMouseTourIT {
     void completesWizardWithMouseAndClipsNoText() {
         Set<PageId> visited = EnumSet.noneOf(PageId.class);
         try (AppFixture app = new AppFixture(
-                        new FakeAdapters(), new InMemoryPreferencesStore(), Texts.forLocale(Locale.GERMAN));
+                        new InstrumentedAdapters(), new InMemoryPreferencesStore(), Texts.forLocale(Locale.GERMAN));
                 WizardTour tour = new WizardTour(app)) {
             app.resize(AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT);
             new WizardWalkthrough(app, page -> {

@@ -13,9 +13,9 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
@@ -49,7 +49,7 @@ import org.testfx.api.FxRobot;
 /** Tests the behaviour that the input pages share, in a window with real key and mouse input. */
 @ExtendWith(HeadlessToolkit.class)
 class InputPagesIT {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private WizardSession session;
     private Stage stage;
     private KeyboardDriver keyboard;

@@ -10,9 +10,9 @@ import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.page.review.ReviewViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
@@ -71,8 +71,8 @@ class KeyboardTourIT {
         }
     }
 
-    private static FakeAdapters realAdapters() {
-        FakeAdapters adapters = new FakeAdapters();
+    private static InstrumentedAdapters realAdapters() {
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.store.add(new StoredCluster(
                 "home",
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),

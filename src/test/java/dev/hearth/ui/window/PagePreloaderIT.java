@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.WizardView;
@@ -34,7 +34,7 @@ class PagePreloaderIT {
 
     @Test
     void preloadsPagesInChunksAfterUserActivity() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             WizardView view = app.window().session().view();
             Fx.run(() -> PagePreloader.install(view, this::schedule, Runnable::run));
             assertTrue(scheduled.isEmpty());
@@ -76,7 +76,7 @@ class PagePreloaderIT {
 
     private static Map<PageId, List<String>> renderPages(int chunks) {
         Map<PageId, List<String>> layouts = new EnumMap<>(PageId.class);
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             WizardSession session = app.window().session();
             for (PageId page : PageId.values()) {
                 Fx.run(() -> {

@@ -2,11 +2,11 @@
 package dev.hearth.ui.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
-import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.ssh.SshHost;
@@ -18,12 +18,13 @@ import dev.hearth.port.LocalSshSettings;
 import dev.hearth.port.Preflight;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.subnetmap.SubnetMap;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.SimulatedCluster;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageStatus;
@@ -61,7 +62,7 @@ class PageStatesIT {
                 "welcome-unread",
                 PageId.WELCOME,
                 () -> {
-                    FakeAdapters adapters = new FakeAdapters();
+                    InstrumentedAdapters adapters = new InstrumentedAdapters();
                     adapters.store.add(new StoredCluster(
                             "home",
                             UiSamples.NOW.minus(Duration.ofMinutes(12)),
@@ -89,7 +90,7 @@ class PageStatesIT {
                 "welcome-clusters",
                 PageId.WELCOME,
                 () -> {
-                    FakeAdapters adapters = new FakeAdapters();
+                    InstrumentedAdapters adapters = new InstrumentedAdapters();
                     addBuiltCluster(
                             adapters,
                             "home",
@@ -116,8 +117,7 @@ class PageStatesIT {
                             Optional.empty(),
                             3,
                             Optional.empty()));
-                    adapters.journals.put(
-                            "barn", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(45))));
+                    adapters.addJournal("barn", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(45))));
                     return adapters;
                 },
                 window -> {
@@ -136,7 +136,8 @@ class PageStatesIT {
                 });
     }
 
-    private static void addBuiltCluster(FakeAdapters adapters, String name, Optional<LastHealthCheck> healthCheck) {
+    private static void addBuiltCluster(
+            InstrumentedAdapters adapters, String name, Optional<LastHealthCheck> healthCheck) {
         adapters.store.add(new StoredCluster(
                 name,
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),
@@ -151,7 +152,7 @@ class PageStatesIT {
                 "network-name-taken",
                 PageId.NETWORK,
                 () -> {
-                    FakeAdapters adapters = new FakeAdapters();
+                    InstrumentedAdapters adapters = new InstrumentedAdapters();
                     adapters.store.add(UiSamples.draft());
                     return adapters;
                 },
@@ -169,7 +170,7 @@ class PageStatesIT {
                 "nodes-own-ssh",
                 PageId.NODES,
                 () -> {
-                    FakeAdapters adapters = withPinnedHostKeys();
+                    InstrumentedAdapters adapters = withPinnedHostKeys();
                     adapters.practice = false;
                     adapters.hosts.encryptedKeys.add("~/.ssh/pi");
                     adapters.hosts.problems.put(
@@ -220,7 +221,7 @@ class PageStatesIT {
 
     @Test
     void networkShowsAddressConflicts() {
-        PageState state = screenshot("network-errors", PageId.NETWORK, FakeAdapters::new, window -> {
+        PageState state = screenshot("network-errors", PageId.NETWORK, InstrumentedAdapters::new, window -> {
             window.session.openNew(UiSamples.conflictingDraft());
             window.session.wizard().next();
         });
@@ -234,7 +235,7 @@ class PageStatesIT {
                 "nodes-locked-key",
                 PageId.NODES,
                 () -> {
-                    FakeAdapters adapters = withPinnedHostKeys();
+                    InstrumentedAdapters adapters = withPinnedHostKeys();
                     adapters.practice = false;
                     adapters.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
                     adapters.hosts.problems.put(
@@ -257,7 +258,7 @@ class PageStatesIT {
     @Test
     void nodesShowsRunningPreflight() {
         CountDownLatch never = new CountDownLatch(1);
-        FakeAdapters adapters = withPinnedHostKeys();
+        InstrumentedAdapters adapters = withPinnedHostKeys();
         CountDownLatch started = new CountDownLatch(1);
         adapters.preflight = spec -> {
             started.countDown();
@@ -294,9 +295,9 @@ class PageStatesIT {
                 "review-failed",
                 PageId.REVIEW,
                 () -> {
-                    FakeAdapters adapters = withPinnedHostKeys();
+                    InstrumentedAdapters adapters = withPinnedHostKeys();
                     adapters.practice = false;
-                    adapters.planProblem = Optional.of(Problem.blocking(
+                    adapters.releasesProblem = Optional.of(Problem.blocking(
                                     ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror.home.arpa/hearth"))
                             .withDetail("Connection refused"));
                     return adapters;
@@ -331,12 +332,12 @@ class PageStatesIT {
             layOut(window);
             click(window, "#review-show-script");
             layOut(window);
-            ((TextField) window.session.view().lookup("#script-search")).setText("JOINS AS");
-            assertEquals(
-                    List.of("  section 'node2: joins as a server'"),
-                    ((ListView<?>) window.session.view().lookup("#script-lines"))
-                            .getSelectionModel()
-                            .getSelectedItems());
+            ((TextField) window.session.view().lookup("#script-search")).setText("JOIN AS");
+            List<?> selected = ((ListView<?>) window.session.view().lookup("#script-lines"))
+                    .getSelectionModel()
+                    .getSelectedItems();
+            assertEquals(1, selected.size());
+            assertTrue(selected.getFirst().toString().contains("Join as a server"), selected::toString);
         });
     }
 
@@ -345,11 +346,11 @@ class PageStatesIT {
         PageState whole = screenshot(
                 "network-large",
                 PageId.NETWORK,
-                FakeAdapters::new,
+                InstrumentedAdapters::new,
                 window -> window.session.openNew(UiSamples.largeSubnet()));
         whole.assertShows("map-strip");
         whole.assertDisabled("map-zoom-out");
-        PageState zoomed = screenshot("network-large-part", PageId.NETWORK, FakeAdapters::new, window -> {
+        PageState zoomed = screenshot("network-large-part", PageId.NETWORK, InstrumentedAdapters::new, window -> {
             window.session.openNew(UiSamples.largeSubnet());
             layOut(window);
             SubnetMap map = (SubnetMap) window.session.view().lookup("#subnet-map");
@@ -384,7 +385,7 @@ class PageStatesIT {
                 "nodes-hosts",
                 PageId.NODES,
                 () -> {
-                    FakeAdapters adapters = withDevicesOnLan();
+                    InstrumentedAdapters adapters = withDevicesOnLan();
                     adapters.ssh.addHost(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
                     adapters.ssh.addHost(
                             new SshHost("attic", "attic.home.arpa", "ann", "", "", "ann@gate.example.com", false));
@@ -448,8 +449,8 @@ class PageStatesIT {
         recipe.assertShows("router-leases", "192.168.1.150");
     }
 
-    private static FakeAdapters withDevicesOnLan() {
-        FakeAdapters adapters = new FakeAdapters();
+    private static InstrumentedAdapters withDevicesOnLan() {
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.networkScanner = (targets, nodes, progress) -> UiSamples.occupancy();
         return adapters;
     }
@@ -460,7 +461,7 @@ class PageStatesIT {
                 "nodes-findings",
                 PageId.NODES,
                 () -> {
-                    FakeAdapters adapters = withPreflightReport(UiSamples.reportWithFindings());
+                    InstrumentedAdapters adapters = withPreflightReport(UiSamples.reportWithFindings());
                     adapters.hosts.problems.put(
                             "192.168.1.11",
                             Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
@@ -484,8 +485,10 @@ class PageStatesIT {
                 "review-continued",
                 PageId.REVIEW,
                 () -> {
-                    FakeAdapters adapters = withoutPasswords(Optional.empty());
-                    adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(9))));
+                    InstrumentedAdapters adapters = withoutPasswords(new InstrumentedAdapters());
+                    adapters.store.add(UiSamples.simulatedDraft()
+                            .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
+                    adapters.addJournal("home", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(9))));
                     return adapters;
                 },
                 window -> {
@@ -501,10 +504,10 @@ class PageStatesIT {
         screenshot(
                 "cluster-reopened",
                 PageId.CLUSTER,
-                () -> withoutPasswords(Optional.of(UiSamples.NOW.minus(Duration.ofDays(3)))),
+                () -> withoutPasswords(new InstrumentedAdapters(SimulatedCluster.sharedWithPlatform())),
                 window -> {
                     layOut(window);
-                    click(window, "#open-home");
+                    click(window, "#open-practice");
                     assertEquals(
                             List.of(),
                             window.session.wizard().currentPage().problems().getValue());
@@ -514,14 +517,12 @@ class PageStatesIT {
                 });
     }
 
-    private static FakeAdapters withoutPasswords(Optional<java.time.Instant> built) {
-        FakeAdapters adapters = withPinnedHostKeys();
-        adapters.practice = false;
-        adapters.store.add(
-                new StoredCluster("home", UiSamples.NOW.minus(Duration.ofMinutes(12)), built, 3, Optional.empty()),
-                UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
-        adapters.accessProblem = Optional.of(
-                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin")));
+    private static InstrumentedAdapters withoutPasswords(InstrumentedAdapters adapters) {
+        ClusterDraft plan = UiSamples.simulatedDraft();
+        adapters.hosts.trust(plan);
+        adapters.hosts.failLogins(
+                plan,
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "admin")));
         return adapters;
     }
 
@@ -531,7 +532,7 @@ class PageStatesIT {
                 "cluster-replicas",
                 PageId.CLUSTER,
                 () -> {
-                    FakeAdapters adapters = withPinnedHostKeys();
+                    InstrumentedAdapters adapters = withPinnedHostKeys();
                     adapters.practice = false;
                     adapters.store.add(
                             new StoredCluster(
@@ -540,24 +541,20 @@ class PageStatesIT {
                                     Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                                     3,
                                     Optional.empty()),
-                            UiSamples.draft()
+                            UiSamples.simulatedDraft()
                                     .withPlatform(ClusterDraft.Platform.empty()
+                                            .withHighAvailability("no")
                                             .withGit(new ClusterDraft.Git(
                                                     "ssh", "git@github.com:ann/home.git", "", "", ""))));
-                    adapters.replicaIncreases = List.of(
-                            new ReplicaIncrease(
-                                    ReplicaIncrease.Target.POSTGRES,
-                                    List.of(new ReplicaIncrease.LineEdit(
-                                            "apps/blog/db.yaml", 5, "  instances: 2", "  instances: 3"))),
-                            new ReplicaIncrease(
-                                    ReplicaIncrease.Target.VOLUMES,
-                                    List.of(new ReplicaIncrease.LineEdit(
-                                            "apps/manifests/longhorn.yaml",
-                                            19,
-                                            "defaultReplicaCount: 2",
-                                            "defaultReplicaCount: 3"))),
-                            new ReplicaIncrease(ReplicaIncrease.Target.ARGOCD, List.of()));
-                    adapters.journals.put(
+                    adapters.hosts.trust(UiSamples.simulatedDraft());
+                    adapters.git.push(
+                            "main",
+                            Map.of(
+                                    "apps/blog/db.yaml",
+                                    "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 2\n",
+                                    "apps/longhorn/values.yaml",
+                                    "defaultReplicaCount: 2\n"));
+                    adapters.addJournal(
                             "home",
                             List.of(new JournalEntry(
                                     1,
@@ -575,19 +572,19 @@ class PageStatesIT {
                     layOut(window);
                     click(window, "#open-home");
                 });
-        state.assertShows("cluster-replicas", "apps/blog/db.yaml:5", "apps/manifests/longhorn.yaml:19");
+        state.assertShows("cluster-replicas", "apps/blog/db.yaml:4", "apps/longhorn/values.yaml:1");
         state.assertEnabled("replicas-postgres-push");
         state.assertEnabled("replicas-argocd-push");
     }
 
-    private static FakeAdapters withPreflightReport(Preflight.Report report) {
-        FakeAdapters adapters = withPinnedHostKeys();
+    private static InstrumentedAdapters withPreflightReport(Preflight.Report report) {
+        InstrumentedAdapters adapters = withPinnedHostKeys();
         adapters.preflight = spec -> report;
         return adapters;
     }
 
-    private static FakeAdapters withPinnedHostKeys() {
-        FakeAdapters adapters = new FakeAdapters();
+    private static InstrumentedAdapters withPinnedHostKeys() {
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.practice = true;
         return adapters;
@@ -609,12 +606,13 @@ class PageStatesIT {
                 name,
                 PageId.REVIEW,
                 () -> {
-                    FakeAdapters adapters = withPinnedHostKeys();
+                    InstrumentedAdapters adapters = withPinnedHostKeys();
+                    adapters.hosts.trust(UiSamples.simulatedDraft());
                     adapters.practice = false;
                     return adapters;
                 },
                 window -> {
-                    window.session.openNew(UiSamples.draft()
+                    window.session.openNew(UiSamples.simulatedDraft()
                             .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
                     window.session.wizard().next();
                     window.session.wizard().next();
@@ -623,7 +621,7 @@ class PageStatesIT {
     }
 
     private static PageState screenshot(
-            String name, PageId page, Supplier<FakeAdapters> adapters, Consumer<SessionFixture> prepare) {
+            String name, PageId page, Supplier<InstrumentedAdapters> adapters, Consumer<SessionFixture> prepare) {
         return SessionFixture.screenshot(
                 name,
                 page,

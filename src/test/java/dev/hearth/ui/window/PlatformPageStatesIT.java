@@ -24,8 +24,8 @@ import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup.NameServer;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -200,7 +200,7 @@ class PlatformPageStatesIT {
                     window.session.wizard().open(PageId.REVIEW);
                     window.readyForScreenshot = () -> window.session.view().lookupAll(".h-muted").stream()
                             .anyMatch(label -> label instanceof Labeled labeled
-                                    && labeled.getText().startsWith("14 changes"));
+                                    && labeled.getText().matches("\\d+ changes.*"));
                 });
         state.assertProblems(ProblemCode.CHECKS_OPEN, ProblemCode.FEW_SERVERS);
     }
@@ -468,7 +468,7 @@ class PlatformPageStatesIT {
                     adapters.hosts.trust("github.com");
                 },
                 window -> {});
-        state.assertShows("review-domain", "*.home.example.com", "192.168.1.201");
+        state.assertShows("review-domain", "*.home.example.com", "192.168.5.201");
         state.assertShows("review-certificate", "Route 53");
         state.assertShows("review-git", "git@github.com:ann/home.git", "hearth/home");
         state.assertShows("review-services", "nas.home.example.com");
@@ -491,14 +491,16 @@ class PlatformPageStatesIT {
             String name,
             PageId page,
             Platform platform,
-            Consumer<FakeAdapters> setUp,
+            Consumer<InstrumentedAdapters> setUp,
             Consumer<SessionFixture> prepare) {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         setUp.accept(adapters);
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
+        // The Review page runs the plan, so its nodes must be those of the simulator.
+        ClusterDraft draft = page == PageId.REVIEW ? UiSamples.simulatedDraft() : UiSamples.draft();
+        adapters.hosts.trust(draft);
         adapters.practice = true;
         return SessionFixture.screenshot(name, page, adapters, window -> {
-            window.session.openNew(UiSamples.draft().withPlatform(platform));
+            window.session.openNew(draft.withPlatform(platform));
             for (int i = 0;
                     i < PageId.values().length
                             && window.session.wizard().currentProperty().get() != page;

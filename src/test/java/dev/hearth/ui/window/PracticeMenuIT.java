@@ -12,9 +12,9 @@ import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
@@ -40,7 +40,7 @@ class PracticeMenuIT {
 
     @Test
     void keepsRealDraftDuringPractice() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             WizardSession realSession = app.window().session();
             Fx.run(() -> {
                 realSession.openNew(UiSamples.draft());
@@ -66,7 +66,7 @@ class PracticeMenuIT {
 
     @Test
     void badgeShowsNumberOfActiveFaults() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             assertEquals("Practice", badgeText(app));
             choose(app, "fault-vip-taken");
@@ -79,7 +79,7 @@ class PracticeMenuIT {
 
     @Test
     void everyFaultIsInGroupAndHasShortLabel() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             List<MenuItem> faults = Fx.get(() -> ((Menu)
                             ((MenuButton) app.find("practice")).getItems().getFirst())
@@ -99,7 +99,7 @@ class PracticeMenuIT {
     @Test
     void guideTextFitsSmallestWindow() {
         Texts german = Texts.forLocale(Locale.GERMAN);
-        try (AppFixture app = new AppFixture(new FakeAdapters(), new InMemoryPreferencesStore(), german)) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters(), new InMemoryPreferencesStore(), german)) {
             app.startPractice();
             WizardViewModel wizard = app.window().session().wizard();
             // Mark all pages as reached, so that every entry of the step list shows a summary line.
@@ -124,7 +124,7 @@ class PracticeMenuIT {
 
     @Test
     void dnsCredentialFaultFillsInCredential() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             choose(app, "fault-dns-key-read-only");
             assertEquals(
@@ -151,7 +151,7 @@ class PracticeMenuIT {
 
     @Test
     void acmeRateLimitFaultIsTriggeredDuringBuild() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             choose(app, "fault-acme-rate-limit");
             PreparedPlan prepared = app.plan();
@@ -164,7 +164,7 @@ class PracticeMenuIT {
 
     @Test
     void gitHostKeyFaultConfiguresRepository() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             choose(app, "fault-git-host-key-changed");
             assertEquals(
@@ -198,7 +198,7 @@ class PracticeMenuIT {
 
     @Test
     void leavingPracticeCancelsRun() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             WizardSession realSession = app.window().session();
             app.startPractice();
             WizardSession practiceSession = app.window().session();
@@ -214,7 +214,7 @@ class PracticeMenuIT {
 
     @Test
     void closesWindowDuringPracticeRunWithoutConfirmation() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.startPractice();
             assertEquals(null, Fx.get(() -> app.scene().lookup("#saved")), "Practice mode shows no save status");
             app.clock.pauseIn("node2/join-server", 3);

@@ -15,9 +15,9 @@ import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,7 +45,7 @@ class PreferencesIT {
 
     @Test
     void appliesAndSavesChangesImmediately() {
-        try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters(), preferencesStore)) {
             app.keyboard.press(KeyCode.CONTROL, KeyCode.COMMA);
             assertEquals("preferences-theme", app.keyboard.focusedId());
             assertEquals(
@@ -84,7 +84,7 @@ class PreferencesIT {
     @Test
     void userThemeOverridesSystemTheme() {
         preferencesStore.save(UserPreferences.DEFAULTS.withTheme(UserPreferences.ThemeChoice.DARK));
-        try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters(), preferencesStore)) {
             assertEquals(
                     Theme.DARK,
                     Fx.get(() -> Theme.of(app.scene())),
@@ -104,7 +104,7 @@ class PreferencesIT {
     void showsRestartNoticeAfterDataFolderChange() {
         for (Theme theme : Theme.values()) {
             preferencesStore.save(UserPreferences.DEFAULTS);
-            try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
+            try (AppFixture app = new AppFixture(new InstrumentedAdapters(), preferencesStore)) {
                 app.desktop.chosenPath = Optional.of(Path.of("/srv/hearth"));
                 Fx.run(() -> app.window().showPreferences());
                 choose(app, "theme", theme.ordinal() + 1);
@@ -143,7 +143,7 @@ class PreferencesIT {
                 return Path.of("~");
             }
         };
-        try (AppFixture app = new AppFixture(new FakeAdapters(), store)) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters(), store)) {
             assertTrue(Fx.get(() -> app.scene()
                             .lookup("#preferences-dialog")
                             .lookupAll(".h-problem")

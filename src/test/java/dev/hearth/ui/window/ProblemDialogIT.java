@@ -10,9 +10,9 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class ProblemDialogIT {
 
     @Test
     void showsInternalErrorOnceAndContinues() {
-        try (AppFixture app = new AppFixture(new FakeAdapters())) {
+        try (AppFixture app = new AppFixture(new InstrumentedAdapters())) {
             app.keyboard.tabTo("welcome-open-file");
             Fx.run(() -> app.window().showProblem(fault("7QK2-M0ZD")));
             Fx.run(() -> app.window().showProblem(fault("0000-0000")));
@@ -61,7 +61,7 @@ class ProblemDialogIT {
 
     @Test
     void showsSaveErrorOnlyWhileUnsaved(@TempDir Path stick) throws Exception {
-        FakeAdapters fullDisk = new FakeAdapters();
+        InstrumentedAdapters fullDisk = new InstrumentedAdapters();
         fullDisk.store.problem = Optional.of(Problem.blocking(
                         ProblemCode.STORE_UNWRITABLE,
                         Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml"))

@@ -16,6 +16,8 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.LocalNetwork.LocalInterface;
 import dev.hearth.port.Preflight;
@@ -26,7 +28,7 @@ import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeSecrets;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the pages' view models together, without a toolkit or threads. */
 class WizardJourneyTest {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final PageContext context =
             new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
@@ -311,7 +313,7 @@ class WizardJourneyTest {
     @Test
     void opensPagesUpToReviewWithoutCheckingNodesButDoesNotBuild() {
         review.setPreflightBlocker(nodes.preflight()::findBlocker);
-        draft.set(UiSamples.draft());
+        enterSimulatedPlan();
 
         wizard.open(PageId.REVIEW);
         assertEquals(PageId.REVIEW, wizard.currentProperty().get());
@@ -339,12 +341,12 @@ class WizardJourneyTest {
     @Test
     void repeatsDryRunWhenKeychainSecretsArriveLate() {
         toReview();
-        int dryRuns = adapters.prepareCount;
+        int dryRuns = adapters.runs.size();
         draft.keychainStateProperty().set(new KeychainState(true, 1, Optional.empty()));
-        assertEquals(dryRuns + 1, adapters.prepareCount);
+        assertEquals(dryRuns + 1, adapters.runs.size());
         wizard.open(PageId.NETWORK);
         draft.keychainStateProperty().set(new KeychainState(true, 2, Optional.empty()));
-        assertEquals(dryRuns + 1, adapters.prepareCount, "no dry run starts while the Review page is hidden");
+        assertEquals(dryRuns + 1, adapters.runs.size(), "no dry run starts while the Review page is hidden");
     }
 
     @Test
@@ -487,22 +489,27 @@ class WizardJourneyTest {
 
     @Test
     void reviewReportsPlanningFailureAndRetries() {
-        adapters.planProblem =
+        adapters.releasesProblem =
                 Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         toReview();
         assertEquals(ReviewViewModel.Phase.FAILED, review.stateProperty().get().phase());
         assertEquals(
                 ProblemCode.MIRROR_UNREACHABLE,
                 review.problems().getValue().getFirst().code());
-        adapters.planProblem = Optional.empty();
+        adapters.releasesProblem = Optional.empty();
         review.startDryRun();
         assertEquals(
                 ReviewViewModel.Phase.FINISHED, review.stateProperty().get().phase());
     }
 
+    private void enterSimulatedPlan() {
+        adapters.hosts.trust(UiSamples.simulatedDraft());
+        draft.set(UiSamples.simulatedDraft());
+        adapters.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("lantern-orbit-mussel-thirteen"));
+    }
+
     private void toReview() {
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
-        draft.set(UiSamples.draft());
+        enterSimulatedPlan();
         wizard.next();
         wizard.next();
         assertEquals(PageId.REVIEW, wizard.currentProperty().get());

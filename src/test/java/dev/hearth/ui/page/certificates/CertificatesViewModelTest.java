@@ -22,7 +22,7 @@ import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup.NameServer;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.certificates.DnsCredentialTestViewModel.Phase;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class CertificatesViewModelTest {
     private static final NameServer FIRST = new NameServer("ns1.example.com", Ipv4.of("192.0.2.1"));
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final List<Runnable> background = new ArrayList<>();
     private final PageContext context = new PageContext(

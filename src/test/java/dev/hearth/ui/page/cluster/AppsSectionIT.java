@@ -2,22 +2,18 @@
 package dev.hearth.ui.page.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.application.SealSecret;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.secret.Secret;
-import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
-import java.util.ArrayList;
+import dev.hearth.ui.testing.SimulatedCluster;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -30,28 +26,31 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class AppsSectionIT {
     private static final String SECRET =
-            "apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: example}\n";
-    private static final String SEALED = "apiVersion: bitnami.com/v1alpha1\nkind: SealedSecret\n";
-
-    private final List<String> requests = new ArrayList<>();
+            "apiVersion: v1\nkind: Secret\nmetadata: {name: db, namespace: apps}\nstringData: {password: example}\n";
 
     @Test
     void sealsPastedSecretWithSelectedScope() {
-        PageState state = show("cluster-apps", FaultScenarios::withDnsAndGit, scene -> {
+        PageState state = show("cluster-apps", new DashboardFixture(SimulatedCluster.sharedWithPlatform()), scene -> {
             ((ComboBox<?>) scene.lookup("#seal-scope")).getSelectionModel().select(2);
             seal(scene);
-            assertEquals(SEALED, ((TextArea) scene.lookup("#seal-output")).getText());
+            String sealed = ((TextArea) scene.lookup("#seal-output")).getText();
+            assertTrue(sealed.contains("SealedSecret") && sealed.contains("password"), sealed);
+            assertTrue(sealed.contains("sealedsecrets.bitnami.com/namespace-wide"), sealed);
+            assertFalse(sealed.contains("example"), sealed);
         });
 
-        assertEquals("Optional[NAMESPACE_WIDE] " + SECRET, requests.getFirst());
         state.assertEnabled("cluster-example-app");
         state.assertEnabled("seal-save");
     }
 
     @Test
     void discardsResultWhenInputChangesAndExplainsMissingRepository() {
-        PageState state = show("cluster-apps-no-git", plan -> plan, scene -> {
+        DashboardFixture fixture = new DashboardFixture(SimulatedCluster.sharedWithPlatform());
+        fixture.draft.edit(plan -> plan.withPlatform(
+                plan.platform().withGit(ClusterDraft.Platform.empty().git())));
+        PageState state = show("cluster-apps-no-git", fixture, scene -> {
             seal(scene);
+            assertFalse(((TextArea) scene.lookup("#seal-output")).getText().isEmpty());
             ((TextArea) scene.lookup("#seal-input")).appendText("# edited");
         });
 
@@ -65,24 +64,15 @@ class AppsSectionIT {
         ((Button) scene.lookup("#seal-go")).fire();
     }
 
-    private PageState show(String name, UnaryOperator<ClusterDraft> edit, Consumer<Scene> action) {
-        DashboardFixture fixture = DashboardFixture.planned(3, edit);
+    private PageState show(String name, DashboardFixture fixture, Consumer<Scene> action) {
         return Screenshots.take(
                 name,
                 () -> {
                     ClusterViewModel cluster = fixture.createViewModel();
                     cluster.onEnter();
-                    SealSecretViewModel sealing = new SealSecretViewModel(fixture.context(), new SealSecret(null) {
-                        @Override
-                        public String seal(
-                                ClusterSpec spec,
-                                Secret input,
-                                Optional<SealSecret.Scope> scope,
-                                Optional<String> namespace) {
-                            requests.add(scope + " " + input.revealText());
-                            return SEALED;
-                        }
-                    });
+                    SealSecretViewModel sealing = new SealSecretViewModel(
+                            fixture.context(),
+                            fixture.cluster.adapters.useCases().sealSecret());
                     AppsSection section = new AppsSection(
                             fixture.viewModels().maintenance(fixture.context(), cluster),
                             sealing,

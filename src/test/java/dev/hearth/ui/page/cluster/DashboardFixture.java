@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.adapter.storage.InMemorySecretStore;
 import dev.hearth.application.Adapters;
+import dev.hearth.application.ManageSnapshots;
 import dev.hearth.application.UseCases;
-import dev.hearth.application.WatchNodes;
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.ExclusiveNodeAccess;
 import dev.hearth.application.run.LogLine;
@@ -15,20 +15,24 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
+import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.K3sPaths;
+import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.port.NodeWatch;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.fixture.RecordingKubernetesApis;
 import dev.hearth.simulator.model.SimulatedNode;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.run.ScriptedRun;
@@ -42,9 +46,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -57,8 +61,6 @@ import java.util.function.UnaryOperator;
 final class DashboardFixture {
     /** Long enough for k3s to restart, or for a node without power to be reported as not Ready. */
     private static final Duration SETTLING_TIME = Duration.ofMinutes(2);
-
-    private static final Map<Integer, SimulatedCluster> SHARED = new ConcurrentHashMap<>();
 
     final SimulatedCluster cluster;
     final SimulatedHomelab homelab;
@@ -74,21 +76,27 @@ final class DashboardFixture {
     final List<Scheduled> scheduled = new ArrayList<>();
     Instant now = ScriptedRun.START;
 
+    private final RecordingKubernetesApis apis;
+
     record StartedDryRun(PreparedPlan plan, Consumer<JournalEntry> listener) {}
 
     record Scheduled(Instant due, Runnable task) {}
 
-    private DashboardFixture(SimulatedCluster cluster) {
+    DashboardFixture(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.homelab = cluster.adapters.homelab();
         this.draft = cluster.reopen();
         this.hosts = new RecordingHosts(homelab.hosts());
+        this.apis = new RecordingKubernetesApis(homelab.apis());
+        apis.interceptWatches((_, listener) -> {
+            watchers.add(listener);
+            return () -> watchers.remove(listener);
+        });
     }
 
     /** Opens a running cluster that is built only once for all tests. The test must not change the homelab. */
     static DashboardFixture shared(int servers) {
-        return new DashboardFixture(
-                SHARED.computeIfAbsent(servers, _ -> create(() -> SimulatedCluster.built(servers))));
+        return new DashboardFixture(SimulatedCluster.shared(servers));
     }
 
     /** Opens a running cluster that the test may change. */
@@ -134,6 +142,11 @@ final class DashboardFixture {
             @Override
             public RemoteHosts hosts() {
                 return hosts;
+            }
+
+            @Override
+            public KubernetesApiFactory apis() {
+                return apis;
             }
 
             @Override
@@ -222,6 +235,39 @@ final class DashboardFixture {
         });
     }
 
+    /** Takes a snapshot on the simulator. */
+    EtcdSnapshot takeSnapshot() {
+        ManageSnapshots snapshots = cluster.adapters.useCases().manageSnapshots();
+        assertEquals(
+                Optional.of(RunEvent.Outcome.READY),
+                call(() -> cluster.run(snapshots.planSnapshot(cluster.spec()))).outcome());
+        settle();
+        return call(() -> snapshots.list(cluster.spec())).all().getFirst();
+    }
+
+    /** Adds a volume of the local-path provisioner on a node, bound to a claim in the namespace {@code apps}. */
+    void addLocalVolume(String node, String claim, String size) {
+        String yaml = """
+                apiVersion: v1
+                kind: PersistentVolume
+                metadata: {name: pvc-%2$s}
+                spec:
+                  capacity: {storage: %3$s}
+                  claimRef: {namespace: apps, name: %2$s}
+                  local: {path: /var/lib/rancher/k3s/storage/pvc-%2$s}
+                  nodeAffinity:
+                    required:
+                      nodeSelectorTerms:
+                        - matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [%1$s]}]
+                """.formatted(node, claim, size);
+        KubernetesManifest volume =
+                YamlDocuments.toManifest(YamlDocuments.parse(yaml).getFirst());
+        homelab.world().withLock(time -> {
+            homelab.world().cluster().objectStore().update(volume, time);
+            return volume;
+        });
+    }
+
     /** Replaces the k3s binary on every server and restarts k3s. */
     void installK3s(String version) {
         homelab.world().withLock(time -> {
@@ -259,7 +305,7 @@ final class DashboardFixture {
         return dryRuns.getLast().plan().plan().ordinal(StepId.of(id)).orElseThrow();
     }
 
-    /** The real use cases, except that dry runs and node watches wait for the test. */
+    /** The real use cases, except that dry runs wait for the test. */
     class HeldUseCases extends UseCases {
         private final Adapters adapters;
 
@@ -277,17 +323,6 @@ final class DashboardFixture {
                     assertEquals(RunEvent.Mode.DRY_RUN, mode);
                     dryRuns.add(new StartedDryRun(plan, listener));
                     return finishedRun(cancels::add);
-                }
-            };
-        }
-
-        @Override
-        public WatchNodes watchNodes() {
-            return new WatchNodes(ports) {
-                @Override
-                public NodeWatch start(ClusterSpec spec, Consumer<NodeWatch.Snapshot> listener) {
-                    watchers.add(listener);
-                    return () -> watchers.remove(listener);
                 }
             };
         }

@@ -4,49 +4,45 @@ package dev.hearth.ui.page.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.application.Adapters;
-import dev.hearth.application.ManageSnapshots;
-import dev.hearth.application.RemoveNode;
 import dev.hearth.application.run.OperationType;
-import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
-import dev.hearth.domain.cluster.EtcdSnapshotListing;
-import dev.hearth.domain.cluster.LocalVolume;
-import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
-import java.time.Duration;
+import dev.hearth.ui.testing.SimulatedCluster;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.Pane;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks the dialogs in situations that Practice mode does not offer: old snapshots and an outdated k3s. */
+/** Checks the dialogs of maintenance operations, on clusters that are degraded or outdated. */
 @ExtendWith(HeadlessToolkit.class)
 class MaintenanceDialogIT {
-    private static final List<EtcdSnapshot> SNAPSHOTS = List.of(
-            snapshot("node1", "hearth-20261122-114800-node1-1795347480", 12),
-            snapshot("node2", "etcd-snapshot-node2-1795348800", 720),
-            snapshot("node1", "etcd-snapshot-node1-1795348802", 720),
-            snapshot("node1", "before-the-move-node1-1795003200", 4320));
+    /** A cluster with two snapshots, whose third node has local volumes and is offline. The tests do not change it. */
+    private static SimulatedCluster degraded;
 
-    private static EtcdSnapshot snapshot(String node, String name, int minutes) {
-        return new EtcdSnapshot(node, name, 6_381_600, ScriptedRun.START.minus(Duration.ofMinutes(minutes)));
+    private static EtcdSnapshot olderSnapshot;
+
+    @BeforeAll
+    static void buildDegradedCluster() {
+        DashboardFixture fixture = DashboardFixture.built(3);
+        olderSnapshot = fixture.takeSnapshot();
+        fixture.takeSnapshot();
+        fixture.addLocalVolume("node3", "photos", "200Gi");
+        fixture.addLocalVolume("node3", "old-wiki", "5Gi");
+        fixture.setPower(false, "node3");
+        degraded = fixture.cluster;
     }
 
     @Test
@@ -57,7 +53,7 @@ class MaintenanceDialogIT {
                 scene -> ((TableView<?>) scene.lookup("#snapshots"))
                         .getSelectionModel()
                         .select(1));
-        state.assertShows("snapshots", "before-the-move-node1-1795003200", "6.4 MB");
+        state.assertShows("snapshots", olderSnapshot.name(), "6.4 MB");
         state.assertShows("snapshots-unavailable", "192.168.5.13");
         state.assertEnabled("snapshot-restore");
     }
@@ -76,18 +72,19 @@ class MaintenanceDialogIT {
     @Test
     void restoreRequiresTypedConfirmation() {
         PageState state = takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
-        state.assertShows("maintenance-dialog", "etcd-snapshot-node2-1795348800");
+        state.assertShows("maintenance-dialog", olderSnapshot.name());
         state.assertShows("maintenance-typed");
         state.assertDisabled("maintenance-go");
     }
 
     @Test
     void offersEtcdResetWhenLiveDataIsSelectedInsteadOfSnapshot() {
+        DashboardFixture withoutQuorum = DashboardFixture.built(2);
+        withoutQuorum.setPower(false, "node2");
         takeScreenshot(
                 "cluster-restore-now",
                 OperationType.RESTORE,
-                withThirdNodeOffline(),
-                List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
+                withoutQuorum,
                 scene -> assertEquals(
                         "_Reset etcd",
                         ((Labeled) scene.lookup("#maintenance-go")).getText(),
@@ -127,7 +124,7 @@ class MaintenanceDialogIT {
 
     @Test
     void removalCountsOfflineNodeAsFailed() {
-        takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, withThirdNodeOffline(), scene -> {
+        takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, scene -> {
             selectThirdNode(scene);
             assertTrue(
                     ((Labeled) scene.lookup("#maintenance-quorum"))
@@ -137,56 +134,6 @@ class MaintenanceDialogIT {
         });
     }
 
-    private static DashboardFixture withThirdNodeOffline() {
-        DashboardFixture fixture = DashboardFixture.built(3);
-        fixture.setPower(false, "node3");
-        return fixture;
-    }
-
-    /** Stubs the two queries for data that the simulator does not have: scheduled snapshots and local volumes. */
-    private static DashboardFixture.HeldUseCases withSampleData(
-            DashboardFixture fixture, Adapters adapters, List<EtcdSnapshot> snapshots) {
-        return fixture.new HeldUseCases(adapters) {
-            @Override
-            public ManageSnapshots manageSnapshots() {
-                return new ManageSnapshots(ports) {
-                    @Override
-                    public EtcdSnapshotListing list(ClusterSpec spec) {
-                        return new EtcdSnapshotListing(
-                                snapshots,
-                                Map.of(
-                                        "node3",
-                                        Problem.blocking(
-                                                ProblemCode.SSH_UNREACHABLE,
-                                                Map.of("host", "192.168.5.13", "port", "22"))));
-                    }
-                };
-            }
-
-            @Override
-            public RemoveNode removeNode() {
-                return new RemoveNode(ports, adapters.planFiles(), adapters.clusters()) {
-                    @Override
-                    public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node) {
-                        return List.of(
-                                new LocalVolume(
-                                        "pvc-1",
-                                        "apps/photos",
-                                        "200Gi",
-                                        "/var/lib/rancher/k3s/storage/pvc-1",
-                                        List.of("apps/photos-0")),
-                                new LocalVolume(
-                                        "pvc-2",
-                                        "apps/old-wiki",
-                                        "5Gi",
-                                        "/var/lib/rancher/k3s/storage/pvc-2",
-                                        List.of()));
-                    }
-                };
-            }
-        };
-    }
-
     private static void selectThirdNode(Scene scene) {
         @SuppressWarnings("unchecked")
         ComboBox<String> node = (ComboBox<String>) scene.lookup("#maintenance-node");
@@ -194,25 +141,12 @@ class MaintenanceDialogIT {
     }
 
     private static PageState takeScreenshot(String name, OperationType operation, Consumer<Scene> prepare) {
-        return takeScreenshot(name, operation, DashboardFixture.shared(3), prepare);
+        return takeScreenshot(name, operation, new DashboardFixture(degraded), prepare);
     }
 
+    /** Takes a screenshot of the dialog. For an operation on a snapshot, the oldest one is selected. */
     private static PageState takeScreenshot(
             String name, OperationType operation, DashboardFixture fixture, Consumer<Scene> prepare) {
-        return takeScreenshot(name, operation, fixture, SNAPSHOTS, prepare);
-    }
-
-    /**
-     * Takes a screenshot of the dialog.
-     *
-     * @param snapshots the available snapshots; the second one, or the only one, is selected
-     */
-    private static PageState takeScreenshot(
-            String name,
-            OperationType operation,
-            DashboardFixture fixture,
-            List<EtcdSnapshot> snapshots,
-            Consumer<Scene> prepare) {
         return Screenshots.take(
                 name,
                 () -> {
@@ -222,17 +156,19 @@ class MaintenanceDialogIT {
                     if (operation != OperationType.SEALING_KEY) {
                         fixture.reportNodes();
                     }
-                    MaintenanceViewModel model = fixture.viewModels(
-                                    adapters -> withSampleData(fixture, adapters, snapshots))
-                            .maintenance(fixture.context(), cluster);
-                    model.openConfirmation(OperationType.SNAPSHOT);
-                    if (operation != OperationType.SNAPSHOT) {
+                    MaintenanceViewModel model = fixture.viewModels().maintenance(fixture.context(), cluster);
+                    if (operation == OperationType.RESTORE || operation == OperationType.DOWNLOAD) {
+                        model.openConfirmation(OperationType.SNAPSHOT);
                         model.selectionProperty()
-                                .set(snapshots
-                                        .get(Math.min(1, snapshots.size() - 1))
+                                .set(model.snapshotsProperty()
+                                        .getValue()
+                                        .value()
+                                        .orElseThrow()
+                                        .all()
+                                        .getLast()
                                         .name());
-                        model.openConfirmation(operation);
                     }
+                    model.openConfirmation(operation);
                     DialogOverlay page = new DialogOverlay(new Pane());
                     page.getStyleClass().add("h-page");
                     page.show(MaintenanceDialog.of(

@@ -40,9 +40,8 @@ class MaintenanceViewModelIT {
     private final List<PreparedPlan> started = new ArrayList<>();
     /** The arguments of the operations whose plans do not reveal them. */
     private final List<String> calls = new ArrayList<>();
-    /** The local volumes of every node. The simulator has no storage provisioner. */
-    private List<LocalVolume> volumes = List.of();
-    /** Fails the volume query and the planning of a repair. */
+
+    /** Fails the planning of a repair. */
     private Optional<Problem> failure = Optional.empty();
 
     private DashboardFixture fixture;
@@ -66,11 +65,6 @@ class MaintenanceViewModelIT {
             @Override
             public RemoveNode removeNode() {
                 return new RemoveNode(ports, adapters.planFiles(), adapters.clusters()) {
-                    @Override
-                    public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node) throws ProblemException {
-                        throwInjectedFailure();
-                        return volumes;
-                    }
 
                     @Override
                     public PreparedPlan plan(
@@ -210,13 +204,17 @@ class MaintenanceViewModelIT {
 
     @Test
     void requiresSeparateVolumeLossAcceptanceForEachNode() {
-        openCluster(DashboardFixture.planned(4, plan -> plan));
-        volumes = List.of(new LocalVolume(
-                "pvc-1", "apps/data", "5Gi", "/var/lib/rancher/k3s/storage/pvc-1", List.of("apps/db-0")));
+        openCluster(DashboardFixture.built(4));
+        fixture.addLocalVolume("node2", "wiki", "1Gi");
+        fixture.addLocalVolume("node3", "data", "5Gi");
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
-        assertEquals(Optional.of(volumes), model.volumesProperty().getValue().value());
+        assertEquals(
+                List.of("apps/data"),
+                model.volumesProperty().getValue().value().orElseThrow().stream()
+                        .map(LocalVolume::claim)
+                        .toList());
         assertFalse(isReady(), "the fault tolerance is unchanged, but the volumes exist only on this node");
         model.volumeLossAcceptedProperty().set(true);
         assertTrue(isReady());
@@ -231,12 +229,12 @@ class MaintenanceViewModelIT {
     @Test
     void defersVolumeCheckToRemovalWhenQueryFails() {
         openCluster(DashboardFixture.planned(4, plan -> plan));
-        failure = Optional.of(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
+
         model.openConfirmation(OperationType.REMOVAL);
         model.selectionProperty().set("node3");
         model.confirmationTextProperty().set("node3");
-        assertEquals(failure, model.volumesProperty().getValue().problem());
-        failure = Optional.empty();
+        assertTrue(model.volumesProperty().getValue().problem().isPresent(), "no API server is running");
+
         model.confirm();
         assertEquals(List.of("removeNode node3 " + AcceptedRemovalRisks.NONE + " Optional.empty"), calls);
     }
@@ -332,23 +330,11 @@ class MaintenanceViewModelIT {
                 started.stream().map(PreparedPlan::operation).toList());
     }
 
-    /** Takes a snapshot on the simulator. */
-    private EtcdSnapshot takeSnapshot() throws ProblemException, InterruptedException {
-        ManageSnapshots snapshots = fixture.cluster.adapters.useCases().manageSnapshots();
-        assertEquals(
-                Optional.of(RunEvent.Outcome.READY),
-                fixture.cluster
-                        .run(snapshots.planSnapshot(fixture.cluster.spec()))
-                        .outcome());
-        fixture.settle();
-        return snapshots.list(fixture.cluster.spec()).all().getFirst();
-    }
-
     @Test
-    void restoreRequiresSnapshotAndClusterName() throws Exception {
+    void restoreRequiresSnapshotAndClusterName() {
         openCluster(DashboardFixture.built(1));
-        EtcdSnapshot older = takeSnapshot();
-        EtcdSnapshot newer = takeSnapshot();
+        EtcdSnapshot older = fixture.takeSnapshot();
+        EtcdSnapshot newer = fixture.takeSnapshot();
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals(
                 List.of(newer.name(), older.name()),
@@ -371,9 +357,9 @@ class MaintenanceViewModelIT {
     }
 
     @Test
-    void listsSnapshotsDespiteUnreachableServerAndResetsSelection() throws Exception {
+    void listsSnapshotsDespiteUnreachableServerAndResetsSelection() {
         openCluster(DashboardFixture.built(3));
-        EtcdSnapshot snapshot = takeSnapshot();
+        EtcdSnapshot snapshot = fixture.takeSnapshot();
         fixture.setPower(false, "node3");
         model.openConfirmation(OperationType.SNAPSHOT);
         assertEquals(

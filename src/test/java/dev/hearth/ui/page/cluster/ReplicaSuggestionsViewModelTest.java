@@ -5,18 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.JournalStore;
-import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.platform.ReplicaIncrease.Target;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.simulator.data.SimulatedGitRepository;
 import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.testing.FixedJournals;
 import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,14 +51,14 @@ class ReplicaSuggestionsViewModelTest {
                 .toList();
         List<JournalEntry> journal =
                 List.of(new JournalEntry(1, fixture.now, new RunEvent.RunStarted("", RunEvent.Mode.APPLY, steps)));
+        try (JournalStore.OpenJournal open =
+                fixture.cluster.adapters.journals().open(fixture.cluster.spec().name())) {
+            open.journal().append(journal);
+        } catch (ProblemException e) {
+            throw new AssertionError(e);
+        }
         ClusterViewModel cluster = fixture.createViewModel();
-        model = new ViewModelFactory(new ForwardingAdapters(fixture.cluster.adapters) {
-                    @Override
-                    public JournalStore journals() {
-                        return new FixedJournals(name -> journal);
-                    }
-                })
-                .replicaSuggestions(fixture.context(), cluster);
+        model = new ViewModelFactory(fixture.cluster.adapters).replicaSuggestions(fixture.context(), cluster);
         cluster.onEnter();
         fixture.completeDryRun();
     }

@@ -18,7 +18,7 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.git.GitConnectionTestViewModel.Phase;
 import dev.hearth.ui.page.git.RepositoryContents.Ownership;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GitViewModelIT {
     private static final String SSH_URL = "git@github.com:ann/home.git";
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final GitViewModel page = new ViewModelFactory(adapters)
             .git(new PageContext(

@@ -7,10 +7,10 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class RepositoryCardIT {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(
             ClusterDraftValidator::validate,
             UiSamples.draft()

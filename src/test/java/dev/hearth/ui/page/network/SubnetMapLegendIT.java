@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -22,7 +22,7 @@ class SubnetMapLegendIT {
     /** In a subnet larger than a /24, an abbreviated address needs two octets. */
     @Test
     void showsAllNodesUnclippedInLargeSubnet() {
-        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeAdapters()));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(new InstrumentedAdapters()));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> window.session.openNew(UiSamples.draft()

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -49,7 +49,7 @@ class NodesPageIT {
     }
 
     private static Stage show(int width) {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.preflight = spec -> UiSamples.passingReport();
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));

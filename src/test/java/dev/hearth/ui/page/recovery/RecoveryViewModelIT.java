@@ -17,7 +17,7 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecoveryViewModelIT {
     private static final Path KIT = Path.of("~/hearth-home.kit.age");
     private static final String STRONG_PASSPHRASE = "lantern-orbit-mussel-thirteen";
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final RecoveryViewModel page = new ViewModelFactory(adapters)
             .recovery(new PageContext(

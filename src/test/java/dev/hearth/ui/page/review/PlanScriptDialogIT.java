@@ -7,10 +7,10 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class PlanScriptDialogIT {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final PageContext context = new PageContext(
             new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
             Texts.forLocale(Locale.ENGLISH),

@@ -11,12 +11,14 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.dryrun.ChangeFilter;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -30,11 +32,16 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the review counts and blocks, without a toolkit or threads. */
 class ReviewViewModelTest {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final ReviewViewModel review = new ViewModelFactory(adapters)
             .review(new PageContext(
                     draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+
+    ReviewViewModelTest() {
+        adapters.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("lantern-orbit-mussel-thirteen"));
+        adapters.hosts.trust(UiSamples.simulatedDraft());
+    }
 
     @Test
     void requiresRebootConsentUntilDryRunRulesOutReboot() {
@@ -42,7 +49,7 @@ class ReviewViewModelTest {
         ReviewViewModel slow = new ViewModelFactory(adapters)
                 .review(new PageContext(
                         draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW));
-        draft.set(UiSamples.draft()
+        draft.set(UiSamples.simulatedDraft()
                 .withDecisions(new PreflightDecisions(Set.of(), Set.of("node2/os.cgroup", "node3/time.sync"))));
         slow.onEnter();
         assertEquals(ReviewViewModel.Phase.RUNNING, slow.stateProperty().get().phase());
@@ -60,9 +67,10 @@ class ReviewViewModelTest {
 
     @Test
     void sortsBlockingProblemsBeforeWarnings() {
-        adapters.planProblem =
+        adapters.releasesProblem =
                 Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
-        draft.set(UiSamples.draft().withNodes(UiSamples.draft().nodes().subList(0, 2)));
+        draft.set(UiSamples.simulatedDraft()
+                .withNodes(UiSamples.simulatedDraft().nodes().subList(0, 2)));
         review.onEnter();
         List<Severity> severities =
                 review.problems().getValue().stream().map(Problem::severity).toList();
@@ -74,8 +82,8 @@ class ReviewViewModelTest {
     void resetsChangesAfterRunOrClusterSwitch() {
         for (Runnable invalidation : List.<Runnable>of(
                 () -> draft.lastRunProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)))),
-                () -> draft.open(UiSamples.draft().withName("lab")))) {
-            draft.set(UiSamples.draft());
+                () -> draft.open(UiSamples.simulatedDraft().withName("lab")))) {
+            draft.set(UiSamples.simulatedDraft());
             review.onEnter();
             assertFalse(review.summary().getValue().isEmpty());
             review.filterProperty().set(new ChangeFilter("node3", "", ""));
@@ -89,7 +97,7 @@ class ReviewViewModelTest {
 
     @Test
     void clearsNodeFilterWhenNodeIsRemoved() {
-        draft.set(UiSamples.draft());
+        draft.set(UiSamples.simulatedDraft());
         review.onEnter();
         review.filterProperty().set(new ChangeFilter("node3", "k3s", "up"));
         review.onLeave();
@@ -104,8 +112,8 @@ class ReviewViewModelTest {
         ReviewViewModel slow = new ViewModelFactory(adapters)
                 .review(new PageContext(
                         draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW));
-        draft.set(UiSamples.draft());
-        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        draft.set(UiSamples.simulatedDraft());
+        adapters.addJournal("home", UiSamples.interruptedRun(UiSamples.NOW));
         slow.onEnter();
         while (!background.isEmpty()) {
             background.removeFirst().run();
@@ -113,7 +121,7 @@ class ReviewViewModelTest {
         assertTrue(slow.primaryText().getValue().startsWith("C_ontinue"), slow.primaryText()::getValue);
         slow.startDryRun();
         assertEquals("C_ontinue", slow.primaryText().getValue());
-        draft.open(UiSamples.draft().withName("lab"));
+        draft.open(UiSamples.simulatedDraft().withName("lab"));
         assertTrue(slow.primaryText().getValue().startsWith("B_uild"), slow.primaryText()::getValue);
     }
 }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -24,7 +24,7 @@ class WelcomePageIT {
     @Test
     void alignsClusterListInColumns() {
         String longest = "the-cluster-behind-the-shelf-in-the-old-workshop";
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         List.of(saved("home", 3), saved("attic", 1), saved(longest, 11)).forEach(adapters.store::add);
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), 1024, 700));

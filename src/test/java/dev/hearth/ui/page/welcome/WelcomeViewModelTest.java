@@ -14,8 +14,8 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.BuildStage;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -39,7 +39,7 @@ class WelcomeViewModelTest {
     @TempDir
     Path home;
 
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final List<ClusterDraft> opened = new ArrayList<>();
     private final List<Optional<String>> storedNames = new ArrayList<>();
     private final List<BuildStage> stages = new ArrayList<>();
@@ -117,7 +117,7 @@ class WelcomeViewModelTest {
         store.save(UiSamples.draft().withName("attic"));
         adapters.clusters = store;
         welcome = createViewModel();
-        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.addJournal("home", UiSamples.interruptedRun(UiSamples.NOW));
         welcome.onEnter();
         assertEquals(
                 Map.of("home", UiSamples.NOW),

@@ -4,14 +4,12 @@ package dev.hearth.ui.page.nodes.addnode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
@@ -19,12 +17,13 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.SimulatedCluster;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -54,7 +53,7 @@ class AddNodeDialogIT {
     /** Four servers tolerate no more failures than three, and an agent makes no difference. */
     @Test
     void showsQuorumImpactBeforeAdding() {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         Fx.run(() -> {
             PageContext context = new PageContext(
                     new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
@@ -78,18 +77,11 @@ class AddNodeDialogIT {
     /** No passwords have been entered for a reopened cluster. */
     @Test
     void promptsForMissingSecretsInDialog() {
-        FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14");
-        adapters.store.add(
-                new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()),
-                UiSamples.draft()
-                        .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
-                        .withPlatform(ClusterDraft.Platform.empty()
-                                .withGit(new ClusterDraft.Git(
-                                        "https", "https://git.example.com/ann/home.git", "", "", "git"))));
+        SimulatedCluster cluster = SimulatedCluster.sharedWithPlatform();
+        InstrumentedAdapters adapters = reopen(cluster);
         Problem missing =
-                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
-        adapters.accessProblem = Optional.of(missing);
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "homelab"));
+        adapters.hosts.failLogins(cluster.draft.get(), missing);
         adapters.preflight = spec -> new Report(
                 UiSamples.NOW,
                 spec.nodes().stream()
@@ -98,7 +90,7 @@ class AddNodeDialogIT {
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
-        fire(stage, "open-home");
+        fire(stage, "open-practice");
         fire(stage, "cluster-add-node");
         fire(stage, "add-node-next");
         assertEquals("ssh-sudo-password", focused(stage));
@@ -111,14 +103,14 @@ class AddNodeDialogIT {
                 "add-node-passphrase",
                 focused(stage),
                 "the sudo password shared by all nodes has already been entered");
-        adapters.accessProblem = Optional.empty();
+        adapters.hosts.problems.clear();
         type(stage, "add-node-passphrase");
         assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#add-node-next")).getText()));
         fire(stage, "add-node-next");
         assertEquals("_Add node", Fx.get(() -> ((Labeled) stage.getScene().lookup("#add-node-next")).getText()));
         fire(stage, "add-node-back");
-        adapters.accessProblem = Optional.of(Problem.blocking(
-                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+        adapters.git.problem = Optional.of(Problem.blocking(
+                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", SimulatedCluster.REPOSITORY, "user", "git")));
         fire(stage, "add-node-next");
         assertEquals("git-token", focused(stage));
         assertFalse(
@@ -135,22 +127,22 @@ class AddNodeDialogIT {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void removesNodeFromPlanWhenRefusedRunIsAbandoned(boolean refused) {
-        FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14");
-        adapters.store.add(
-                new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()),
-                UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+    void removesNodeFromPlanWhenRefusedRunIsAbandoned(boolean refused) throws Exception {
+        try (SimulatedCluster cluster = SimulatedCluster.built(3)) {
+            addNodeAndLeaveRunPage(reopen(cluster), refused);
+        }
+    }
+
+    private static void addNodeAndLeaveRunPage(InstrumentedAdapters adapters, boolean refused) {
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
-        fire(stage, "open-home");
+        fire(stage, "open-practice");
         fire(stage, "cluster-add-node");
-        adapters.accessProblem = Optional.of(Problem.blocking(
-                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+
         fire(stage, "add-node-next");
         fire(stage, "add-node-next");
-        adapters.accessProblem = refused
+        adapters.lockProblem = refused
                 ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1")))
                 : Optional.empty();
         fire(stage, "add-node-next");
@@ -171,6 +163,13 @@ class AddNodeDialogIT {
         Fx.run(stage::close);
     }
 
+    /** Returns the adapters of a new session that trusts the cluster's nodes and the spare one. */
+    private static InstrumentedAdapters reopen(SimulatedCluster cluster) {
+        InstrumentedAdapters adapters = new InstrumentedAdapters(cluster);
+        adapters.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13", "192.168.5.14");
+        return adapters;
+    }
+
     /** Moves the focus out of the text fields first, because the caret blinks. */
     private static void takeScreenshot(SessionFixture window, Stage stage, String name) {
         Fx.run(window.session.view()::requestFocus);
@@ -186,7 +185,7 @@ class AddNodeDialogIT {
     }
 
     private static void type(Stage stage, String id) {
-        Fx.run(() -> ((TextField) stage.getScene().lookup("#" + id)).setText("four words of mine"));
+        Fx.run(() -> ((TextField) stage.getScene().lookup("#" + id)).setText("practice"));
     }
 
     private static String focused(Stage stage) {
@@ -195,15 +194,12 @@ class AddNodeDialogIT {
 
     @Test
     void returnsFocusToNextAfterChecks() {
-        FakeAdapters adapters = new FakeAdapters();
+        SimulatedCluster cluster = SimulatedCluster.shared(3);
+        InstrumentedAdapters adapters = reopen(cluster);
         Deque<Runnable> background = new ArrayDeque<>();
         Fx.run(() -> {
-            PageContext context = new PageContext(
-                    new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
-                    TEXTS,
-                    Runnable::run,
-                    background::add,
-                    () -> UiSamples.NOW);
+            PageContext context =
+                    new PageContext(cluster.reopen(), TEXTS, Runnable::run, background::add, () -> UiSamples.NOW);
             NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
             AddNodeViewModel model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
             Stage stage = Screenshots.show(
@@ -212,7 +208,7 @@ class AddNodeDialogIT {
                     Screenshots.WIDTH,
                     Screenshots.HEIGHT);
             Scene scene = stage.getScene();
-            model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
+
             background.clear();
             Button next = (Button) scene.lookup("#add-node-next");
             next.requestFocus();
@@ -229,14 +225,11 @@ class AddNodeDialogIT {
     /** For a finding that can only be fixed on the machine, the focus moves to the re-check button. */
     @Test
     void nextButtonFocusesBlockingFinding() {
-        FakeAdapters adapters = new FakeAdapters();
+        SimulatedCluster cluster = SimulatedCluster.shared(3);
+        InstrumentedAdapters adapters = reopen(cluster);
         Fx.run(() -> {
-            PageContext context = new PageContext(
-                    new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
-                    TEXTS,
-                    Runnable::run,
-                    Runnable::run,
-                    () -> UiSamples.NOW);
+            PageContext context =
+                    new PageContext(cluster.reopen(), TEXTS, Runnable::run, Runnable::run, () -> UiSamples.NOW);
             NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
             AddNodeViewModel model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
             Finding lowMemory = new Finding(
@@ -256,7 +249,7 @@ class AddNodeDialogIT {
             Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
-            model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
+
             adapters.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory));
             model.next();
             scene.getRoot().applyCss();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -18,7 +19,8 @@ import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel.Step;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
+import dev.hearth.ui.testing.SimulatedCluster;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -32,10 +34,23 @@ import org.junit.jupiter.api.Test;
 /** Adds a node to a reopened cluster, for which the passwords of the original session are gone. */
 class MissingSecretFieldsTest {
     private static final Problem SUDO =
-            Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
-    private final FakeAdapters adapters = new FakeAdapters();
+            Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "admin"));
+    /** Adds the platform components, and an API server name that the existing servers do not have yet. */
+    private static final ClusterDraft PLAN = UiSamples.simulatedDraft()
+            .withName("practice")
+            .withNetwork(new ClusterDraft.Network(
+                    "192.168.5.0/24",
+                    "192.168.5.1",
+                    "192.168.5.1",
+                    "192.168.5.100-192.168.5.150",
+                    "192.168.5.200",
+                    "192.168.5.201-192.168.5.220",
+                    "192.168.5.201",
+                    "k8s.home.arpa"));
+
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters(SimulatedCluster.shared(3));
     private final PageContext context = new PageContext(
-            new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
+            new DraftModel(ClusterDraftValidator::validate, PLAN),
             Texts.forLocale(Locale.ENGLISH),
             Runnable::run,
             Runnable::run,
@@ -46,7 +61,7 @@ class MissingSecretFieldsTest {
     private final List<PreparedPlan> started = new ArrayList<>();
 
     MissingSecretFieldsTest() {
-        model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
+        adapters.hosts.trust(model.draft().get());
         model.onStart(started::add);
     }
 
@@ -126,14 +141,15 @@ class MissingSecretFieldsTest {
     @Test
     void repeatsIncompleteDryRunBeforeStarting() {
         model.next();
-        adapters.accessProblem = Optional.of(SUDO);
+        adapters.hosts.failLogins(PLAN, SUDO);
         model.next();
         assertEquals(List.of("ssh.sudo-password", RecoveryPassphrasePrompt.PATH), requestedFields());
         assertEquals(List.of(), model.problemsProperty().getValue(), "an input field is shown instead of the problem");
         assertFalse(model.canContinue());
         type("of all");
         assertTrue(model.canContinue());
-        adapters.accessProblem = Optional.empty();
+        adapters.hosts.problems.clear();
+        model.kitPassphrase().field().textProperty().set("four words of mine");
         model.next();
         assertFalse(model.missingSecrets().isBlocked());
         assertEquals(

@@ -12,16 +12,17 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.ui.clusterimport.ClusterImportWorkflow.Imported;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.hostkey.HostKeyPrompt;
 import dev.hearth.ui.hostkey.UnconfirmedHostKey;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.ImportableCluster;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ExistingClusterImportViewModelIT {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final ImportableCluster cluster = new ImportableCluster();
+    private final InstrumentedAdapters adapters = cluster.adapters;
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final PageContext context =
             new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
@@ -39,7 +41,7 @@ class ExistingClusterImportViewModelIT {
     private void enterServer() {
         model.arrival().onImported(imported::add);
         model.name().textProperty().set("home");
-        model.nodes().field("nodes.host").textProperty().set("192.168.1.11");
+        model.nodes().field("nodes.host").textProperty().set("192.168.5.11");
         model.nodes().field("ssh.user").textProperty().set("admin");
         model.nodes().field("ssh.login").textProperty().set("password");
         model.nodes().field("ssh.password").textProperty().set("canary-password");
@@ -56,11 +58,11 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void confirmsHostKeysBeforeInspectingAndOpening() {
-        adapters.adoption = Optional.of(UiSamples.adoption());
+
         enterServer();
         model.lookUp();
         hostKeyQuestion().answer().accept(false);
-        assertEquals(0, adapters.adoptionCount);
+        assertFalse(cluster.wasInspected());
         assertFalse(model.busyProperty().getValue());
         model.lookUp();
         assertTrue(model.busyProperty().getValue());
@@ -72,7 +74,8 @@ class ExistingClusterImportViewModelIT {
                 List.of("node2", "node3"),
                 hostKeyQuestion().keys().stream().map(UnconfirmedHostKey::node).toList());
         hostKeyQuestion().answer().accept(true);
-        assertEquals(List.of(new Imported(adapters.adoption.get().draft(), true)), imported);
+        assertEquals(List.of(new Imported(adapters.store.saved.getFirst(), true)), imported);
+        assertEquals("192.168.5.200", imported.getFirst().draft().network().vip());
         assertEquals(
                 List.of("home"),
                 adapters.store.saved.stream().map(ClusterDraft::name).toList());
@@ -81,26 +84,28 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void takesServerFromKubeconfig() {
-        adapters.servers = Optional.of(List.of(
-                new ClusterDraft.Node("node2", "192.168.1.12", "", "server", "", ClusterDraft.Ssh.empty()),
-                new ClusterDraft.Node("node1", "192.168.1.11", "", "server", "", ClusterDraft.Ssh.empty())));
-        model.loadKubeconfig(Path.of("kubeconfig"));
+        cluster.simulator.apis.setCondition("node1", "Ready", "False");
+        model.loadKubeconfig(ImportableCluster.KUBECONFIG);
         assertEquals(
-                "192.168.1.12", model.nodes().field("nodes.host").textProperty().get());
-        assertEquals(adapters.servers, model.serversProperty().getValue().value());
+                "192.168.5.12", model.nodes().field("nodes.host").textProperty().get());
+        assertEquals(
+                List.of("node2", "node3", "node1"),
+                model.serversProperty().getValue().value().orElseThrow().stream()
+                        .map(ClusterDraft.Node::name)
+                        .toList());
     }
 
     @Test
     void keepsInputWhenKubeconfigIsUnusable() {
-        adapters.adoption = Optional.of(UiSamples.adoption());
-        adapters.hosts.trust("192.168.1.11");
+
+        adapters.hosts.trust("192.168.5.11");
         enterServer();
-        model.loadKubeconfig(Path.of("kubeconfig"));
+        model.loadKubeconfig(ImportableCluster.LOOPBACK_KUBECONFIG);
         assertEquals(
                 Optional.of(ProblemCode.ADOPT_KUBECONFIG),
                 model.problemProperty().getValue().map(Problem::code));
         assertEquals(
-                "192.168.1.11", model.nodes().field("nodes.host").textProperty().get());
+                "192.168.5.11", model.nodes().field("nodes.host").textProperty().get());
         model.lookUp();
         assertEquals(Optional.empty(), model.problemProperty().getValue());
         assertTrue(hasResult());
@@ -108,8 +113,8 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void transfersSecretsOnImportAndDiscardsThemOtherwise() {
-        adapters.adoption = Optional.of(UiSamples.adoption());
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
+
+        adapters.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13");
         enterServer();
         model.lookUp();
         assertEquals(Optional.of(Secret.of("canary-password")), adapters.secrets.find(SecretRef.sshPassword("server")));
@@ -127,14 +132,14 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void importsIncompletePlanAsDraft() {
-        adapters.adoption = Optional.of(UiSamples.incompleteAdoption());
-        adapters.hosts.trust("192.168.1.11");
+        cluster.shrinkSubnet();
+        adapters.hosts.trust("192.168.5.11");
         enterServer();
         model.lookUp();
         List<ProblemCode> problemCodes = model.lookupProperty().getValue().value().orElseThrow().problems().stream()
                 .map(Problem::code)
                 .toList();
-        assertEquals(List.of(ProblemCode.FIELD_EMPTY), problemCodes);
+        assertEquals(List.of(ProblemCode.ADOPT_NO_VIP, ProblemCode.FIELD_EMPTY), problemCodes);
         model.open();
         assertEquals(List.of(false), imported.stream().map(Imported::complete).toList());
         assertEquals(List.of(), adapters.store.built);
@@ -143,8 +148,8 @@ class ExistingClusterImportViewModelIT {
     /** The consequences of having no VIP are explained, but no input is required. */
     @Test
     void importsClusterWithoutVip() {
-        adapters.adoption = Optional.of(UiSamples.adoptionWithoutVip());
-        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
+        cluster.removeKubeVip();
+        adapters.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13");
         enterServer();
         model.lookUp();
         ExistingClusterImportViewModel.Inspection result =
@@ -160,19 +165,21 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void keepsInputAfterFailureAndBack() {
-        adapters.hosts.trust("192.168.1.11");
+        String kubeconfig = cluster.simulator.readFile("node1", K3sPaths.KUBECONFIG);
+        cluster.simulator.node("node1").delete(K3sPaths.KUBECONFIG);
+        adapters.hosts.trust("192.168.5.11");
         enterServer();
         model.lookUp();
         assertEquals(
                 Optional.of(ProblemCode.ADOPT_NO_SERVER),
                 model.lookupProperty().getValue().problem().map(Problem::code));
-        adapters.adoption = Optional.of(UiSamples.adoption());
+        cluster.simulator.writeFile("node1", K3sPaths.KUBECONFIG, kubeconfig);
         model.lookUp();
         assertTrue(hasResult());
         model.back();
         assertFalse(hasResult());
         assertEquals(
-                "192.168.1.11", model.nodes().field("nodes.host").textProperty().get());
+                "192.168.5.11", model.nodes().field("nodes.host").textProperty().get());
         assertEquals(
                 "canary-password",
                 model.nodes().field("ssh.password").textProperty().get());
@@ -181,13 +188,13 @@ class ExistingClusterImportViewModelIT {
     @Test
     void rejectsDuplicateNameBeforeInspecting() {
         adapters.store.add(UiSamples.draft());
-        adapters.hosts.trust("192.168.1.11");
+        adapters.hosts.trust("192.168.5.11");
         enterServer();
         model.lookUp();
         assertEquals(
                 Optional.of(ProblemCode.CLUSTER_ALREADY_HERE),
                 model.lookupProperty().getValue().problem().map(Problem::code));
-        assertEquals(0, adapters.adoptionCount);
+        assertFalse(cluster.wasInspected());
     }
 
     @Test
@@ -205,6 +212,6 @@ class ExistingClusterImportViewModelIT {
         assertTrue(
                 model.nodes().field("nodes.address").problemProperty().get().isPresent(),
                 "a host name also requires an IP address");
-        assertEquals(0, adapters.adoptionCount);
+        assertFalse(cluster.wasInspected());
     }
 }

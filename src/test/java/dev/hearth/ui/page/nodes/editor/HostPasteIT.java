@@ -4,9 +4,9 @@ package dev.hearth.ui.page.nodes.editor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class HostPasteIT {
     private final SessionFixture window =
-            Fx.get(() -> SessionFixture.create(new FakeAdapters()).withTheme(Theme.LIGHT));
+            Fx.get(() -> SessionFixture.create(new InstrumentedAdapters()).withTheme(Theme.LIGHT));
     private final Stage stage =
             Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
 

@@ -15,7 +15,7 @@ import dev.hearth.domain.ssh.SshHostList;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.editor.HostPickerViewModel.Source;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class HostPickerViewModelTest {
     private static final SshHost PI = new SshHost("Pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false);
 
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final NodesViewModel nodes = new ViewModelFactory(adapters)
             .nodes(new PageContext(

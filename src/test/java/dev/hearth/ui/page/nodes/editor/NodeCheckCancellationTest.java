@@ -12,7 +12,7 @@ import dev.hearth.port.Preflight;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** The test thread runs the tasks meant for the FX thread, which makes their order deterministic. */
 @Timeout(30)
 class NodeCheckCancellationTest {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final BlockingQueue<Runnable> ui = new LinkedBlockingQueue<>();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final NodesViewModel nodes = new ViewModelFactory(adapters)

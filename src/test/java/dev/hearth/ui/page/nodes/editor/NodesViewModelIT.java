@@ -26,7 +26,7 @@ import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
 import dev.hearth.ui.page.nodes.ssh.SshKeyFileCheck;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodesViewModelIT {
     private static final String ADDRESS = "192.168.1.12";
 
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final InstrumentedAdapters adapters = new InstrumentedAdapters();
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final NodesViewModel nodes = new ViewModelFactory(adapters)
             .nodes(new PageContext(

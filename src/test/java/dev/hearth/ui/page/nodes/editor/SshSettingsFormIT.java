@@ -8,9 +8,9 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -26,7 +26,7 @@ class SshSettingsFormIT {
     /** There is no password field to focus while the plan specifies passwordless sudo. */
     @Test
     void focusesSudoChoiceWhenPasswordlessSudoNeedsPassword() {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         List.of("192.168.1.11", "192.168.1.12", "192.168.1.13").forEach(host -> {
             adapters.hosts.trust(host);
             adapters.hosts.problems.put(

@@ -12,9 +12,9 @@ import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -118,8 +118,8 @@ class AcceptFindingCheckBoxesIT {
         return Fx.get(() -> stage.getScene().getFocusOwner().getId());
     }
 
-    private static FakeAdapters createAdapters() {
-        FakeAdapters adapters = new FakeAdapters();
+    private static InstrumentedAdapters createAdapters() {
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {

@@ -10,9 +10,9 @@ import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class FoldedFindingsIT {
     @Test
     void showsConsequenceUnderItsCauseInsteadOfInItsOwnRow() {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         Finding cause = finding("old.k3s", ProblemCode.PREFLIGHT_FOREIGN_K3S);
         Finding ports = finding("net.ports", ProblemCode.PREFLIGHT_PORTS).withCause(cause);

@@ -15,9 +15,9 @@ import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -40,7 +40,7 @@ class PreflightMatrixIT {
 
     @Test
     void fitsFiveNodesInSmallestWindow() {
-        FakeAdapters adapters = new FakeAdapters();
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         NODES.forEach(node -> adapters.hosts.trust(host(node)));
         adapters.preflight = spec -> report();
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));

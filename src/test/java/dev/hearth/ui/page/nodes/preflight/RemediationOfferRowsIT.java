@@ -13,9 +13,9 @@ import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
-import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -144,8 +144,8 @@ class RemediationOfferRowsIT {
                 .count());
     }
 
-    private static FakeAdapters createAdapters() {
-        FakeAdapters adapters = new FakeAdapters();
+    private static InstrumentedAdapters createAdapters() {
+        InstrumentedAdapters adapters = new InstrumentedAdapters();
         adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         List<RemediationOffer> offers = List.of(new RemediationOffer(Remediation.OLD_VIP, "node2", List.of(LINE)));
         List<Finding> findings = new ArrayList<>();
