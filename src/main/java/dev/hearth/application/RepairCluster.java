@@ -11,7 +11,7 @@ import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 
 /** Corrects drift in an existing cluster and creates missing resources. Changes nothing if no cluster exists. */
-public class RepairCluster {
+public final class RepairCluster {
     private final ClusterScopedAdapters ports;
 
     public RepairCluster(ClusterScopedAdapters ports) {

@@ -19,6 +19,8 @@ import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.StepId;
@@ -27,6 +29,7 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.K3sPaths;
+import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.port.NodeWatch;
 import dev.hearth.port.RemoteHosts;
@@ -75,6 +78,8 @@ final class DashboardFixture {
     final List<Duration> delays = new ArrayList<>();
     final List<Scheduled> scheduled = new ArrayList<>();
     Instant now = ScriptedRun.START;
+    /** If present, the problem with which access to the releases fails, and so all planning. */
+    Optional<Problem> releasesProblem = Optional.empty();
 
     private final RecordingKubernetesApis apis;
 
@@ -142,6 +147,14 @@ final class DashboardFixture {
             @Override
             public RemoteHosts hosts() {
                 return hosts;
+            }
+
+            @Override
+            public ArtifactRepository artifacts(String name) throws ProblemException {
+                if (releasesProblem.isPresent()) {
+                    throw releasesProblem.get().asException();
+                }
+                return super.artifacts(name);
             }
 
             @Override

@@ -10,7 +10,6 @@ import dev.hearth.application.Adapters;
 import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.ManageSnapshots;
 import dev.hearth.application.RemoveNode;
-import dev.hearth.application.RepairCluster;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRemovalRisks;
@@ -40,9 +39,6 @@ class MaintenanceViewModelIT {
     private final List<PreparedPlan> started = new ArrayList<>();
     /** The arguments of the operations whose plans do not reveal them. */
     private final List<String> calls = new ArrayList<>();
-
-    /** Fails the planning of a repair. */
-    private Optional<Problem> failure = Optional.empty();
 
     private DashboardFixture fixture;
     private ClusterViewModel cluster;
@@ -77,17 +73,6 @@ class MaintenanceViewModelIT {
             }
 
             @Override
-            public RepairCluster repairCluster() {
-                return new RepairCluster(ports) {
-                    @Override
-                    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
-                        throwInjectedFailure();
-                        return super.plan(spec);
-                    }
-                };
-            }
-
-            @Override
             public ManageSnapshots manageSnapshots() {
                 return new ManageSnapshots(ports) {
                     @Override
@@ -111,12 +96,6 @@ class MaintenanceViewModelIT {
                 };
             }
         };
-    }
-
-    private void throwInjectedFailure() throws ProblemException {
-        if (failure.isPresent()) {
-            throw failure.get().asException();
-        }
     }
 
     /** Returns the operations that were started, as their plans' steps identify them. */
@@ -474,14 +453,15 @@ class MaintenanceViewModelIT {
         fixture.homelab.setFault(SimulatedFault.CERTIFICATES_OLD, true);
         fixture.completeDryRun();
         model.openConfirmation(OperationType.REPAIR);
-        failure = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        fixture.releasesProblem =
+                Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         model.confirm();
         assertEquals(List.of(ProblemCode.MIRROR_UNREACHABLE), blockers());
         assertEquals(
                 Optional.of(OperationType.REPAIR),
                 model.confirmationProperty().getValue().map(MaintenanceViewModel.Confirmation::operation));
         assertEquals(List.of(), started);
-        failure = Optional.empty();
+        fixture.releasesProblem = Optional.empty();
         model.confirm();
         assertEquals(
                 List.of(OperationType.REPAIR),
