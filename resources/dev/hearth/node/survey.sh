@@ -86,7 +86,7 @@ own
 # A route without a device, such as blackhole or throw, has its type in place of the device.
 ip -o -4 route show table all 2>/dev/null | awk '$1 ~ /^(local|broadcast|multicast|anycast)$/ {next}
   {d = $1; v = ""; g = "-"; t = "main"; if ($1 ~ /^(blackhole|unreachable|prohibit|throw)$/) {d = $2; v = $1}
-   for (i = 2; i < NF; i++) {if ($i == "dev" && v == "") v = $(i + 1); if ($i == "via") g = $(i + 1); if ($i == "table") t = $(i + 1)}
+   for (i = 2; i < NF; i++) {if ($i == "dev" && v == "") v = $(i + 1); if ($i == "via" && g == "-") g = $(i + 1); if ($i == "table") t = $(i + 1)}
    if (t == "main") print "net.route=" d, g, v; else print "net.table=" t, d, v}'
 ip -4 rule show 2>/dev/null | awk '{$1 = $1; print "net.rule=" $0}'
 

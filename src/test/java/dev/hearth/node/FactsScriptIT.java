@@ -184,6 +184,15 @@ class FactsScriptIT {
     }
 
     @Test
+    void reportsFirstNextHopOfMultipathRoute() throws IOException, InterruptedException, ProblemException {
+        String route = "default nexthop via 192.168.5.1 dev e0 weight 1 nexthop via 192.168.6.1 dev e1 weight 1";
+        assertEquals(
+                List.of("default 192.168.5.1 e0"),
+                ScriptOutput.parse("here", scriptOutput("ip() { [ $3 = route ] && echo " + route + "; }", "", "brief"))
+                        .all("net.route"));
+    }
+
+    @Test
     void ignoresIpv6OnlyFirewall() throws IOException, InterruptedException, ProblemException {
         String rules = Stream.of("ip filter", "ip6 filter", "inet mine")
                 .map(table -> "table " + table
