@@ -16,6 +16,9 @@ public final class YamlTextRepair {
     /** Matches a no-break space anywhere but between two words, where it may be part of a file name. */
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?<![\\p{L}\\p{N}])\u00A0|\u00A0(?![\\p{L}\\p{N}])");
 
+    /** Matches the Ctrl+Z that the Windows copy command appends when it joins files. */
+    private static final Pattern END_OF_FILE_MARK = Pattern.compile("\\x1A\\z");
+
     private static final Pattern INDENT = Pattern.compile("(?m)^[\\h\\p{Cf}]++");
     private static final Pattern TYPOGRAPHIC_BULLET = Pattern.compile("(?m)^(\\h*+)[–—•](?=\\h)");
     /** Matches a double-quoted Windows path whose backslashes are not doubled, which YAML would read as escapes. */
@@ -36,7 +39,8 @@ public final class YamlTextRepair {
      * @throws YamlReadException if the text is not a valid YAML mapping even after repair
      */
     public static String repair(String original) throws YamlReadException {
-        String text = NO_BREAK_SPACE.matcher(original.replace("\r\n", "\n")).replaceAll(" ");
+        String text = END_OF_FILE_MARK.matcher(original.replace("\r\n", "\n")).replaceFirst("");
+        text = NO_BREAK_SPACE.matcher(text).replaceAll(" ");
         text = INDENT.matcher(text)
                 .replaceAll(indent -> indent.group().replaceAll("\\p{Cf}", "").replaceAll("\\p{Zs}", " "));
         text = TYPOGRAPHIC_BULLET.matcher(text).replaceAll("$1-");

@@ -3,6 +3,7 @@ package dev.hearth.adapter.storage;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The keys of a plan file, in the order in which they are written. docs/plan-file.md documents each of them. */
@@ -49,10 +50,10 @@ final class PlanFileKeys {
 
     private PlanFileKeys() {}
 
-    /** Returns the allowed key with the smallest Levenshtein distance. The first wins a tie. */
+    /** Returns the allowed key with the smallest Levenshtein distance, ignoring case. The first wins a tie. */
     static String closestMatch(String key, List<String> allowed) {
         return allowed.stream()
-                .min(Comparator.comparingInt(other -> editDistance(key, other)))
+                .min(Comparator.comparingInt(other -> editDistance(key.toLowerCase(Locale.ROOT), other)))
                 .orElseThrow();
     }
 

@@ -57,9 +57,9 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
         return url.flatMap(location -> parseBranch().map(name -> new GitTarget.Ssh(location, name, key.orElse(null))));
     }
 
-    /** Adds the user that Hearth assumes to an ssh:// URL without one. Argo CD does not assume it. */
+    /** Adds the user that Hearth assumes to a URL without one. Argo CD does not assume it. */
     private static String withUser(String url) {
-        return url.replaceFirst("^ssh://(?=[^@/]+/)", "ssh://git@");
+        return url.replaceFirst("^ssh://(?=[^@/]+/)|^(?=[^@:]+:(?!//))", "$0git@");
     }
 
     private Optional<GitTarget> parseHttps() {

@@ -7,9 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The Git repository that Argo CD syncs from. */
 public sealed interface GitTarget {
-    /** Returns whether the location is an scp-style remote ({@code user@host:path}) rather than a local path. */
+    /**
+     * Returns whether the location is an scp-style remote ({@code [user@]host:path}) rather than a URL or a local path.
+     * A single letter before the colon is a Windows drive.
+     */
     static boolean isScpStyle(String location) {
-        return location.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9.-]+:[^\\s:][^\\s]*");
+        return location.matches(
+                "([A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9.-]+:|[A-Za-z0-9][A-Za-z0-9.-]+:(?!//|[^/]*@))[^\\s:][^\\s]*");
     }
 
     /** No repository yet. Argo CD is installed but syncs nothing. */

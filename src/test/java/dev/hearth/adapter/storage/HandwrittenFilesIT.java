@@ -85,7 +85,8 @@ class HandwrittenFilesIT {
                 text -> text.replace(": ", ":\t"),
                 text -> text.replace(" ", "\u00a0"),
                 text -> text.replace("- name", "– name"),
-                text -> "---\n" + text + "---\n# end\n");
+                text -> "---\n" + text + "---\n# end\n",
+                text -> text + "\u001a");
         List<Charset> charsets =
                 List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE, WINDOWS_1252);
         PropertyTests.forAll(60, random -> {

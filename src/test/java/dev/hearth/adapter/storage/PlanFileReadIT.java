@@ -176,6 +176,7 @@ class PlanFileReadIT {
             advanced: {registries: [ghcr.io]}    | TYPE_WRONG    | advanced.registries     | list    | mapping    | 1 | 24
             advanced: {registries: {ghcr.io: x}} | TYPE_WRONG    | advanced.registries.ghcr.io | text | list      | 1 | 34
             accepted: node1/res.mem              | TYPE_WRONG    | accepted                | text    | list       | 1 | 11
+            network: {VIP: x}                    | KEY_UNKNOWN   | network.VIP             | VIP     | vip        | 1 | 11
             '"": x'                              | KEY_UNKNOWN   | ''''''                  | ''      | ssh        | 1 | 1
             """)
     void reportsErrorWithFieldAndPosition(

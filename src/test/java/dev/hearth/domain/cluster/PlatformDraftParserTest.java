@@ -25,6 +25,7 @@ import dev.hearth.domain.platform.RecoveryKitSpec;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,19 @@ class PlatformDraftParserTest {
                 new GitTarget.Ssh("ssh://git@nas.home:2222/srv/a@b.git", "main", null),
                 spec(EMPTY.withGit(new Git("", "ssh://nas.home:2222/srv/a@b.git", "", "", "")))
                         .git());
+    }
+
+    @Test
+    void readsScpStyleUrlWithoutUserAsRemote() {
+        assertEquals(
+                new GitTarget.Ssh("git@nas.home:/srv/home.git", "main", null),
+                spec(EMPTY.withGit(new Git("", "nas.home:/srv/home.git", "", "", "")))
+                        .git());
+        assertEquals(
+                List.of(false, false, false),
+                Stream.of("C:/git/home", "https://nas.home/home.git", "ann:secret@nas.home:home.git")
+                        .map(GitTarget::isScpStyle)
+                        .toList());
     }
 
     @Test
