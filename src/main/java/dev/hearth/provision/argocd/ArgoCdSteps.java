@@ -23,6 +23,7 @@ import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.ExpeditedInstallStep;
 import dev.hearth.provision.manifest.UpstreamManifests;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepIds;
@@ -139,15 +140,16 @@ public final class ArgoCdSteps {
                 Edge.hard(PlatformStepIds.ARGO_CD, "argocd-server"),
                 Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
+        ApplyManifestsStep.ManifestSource manifests = upstream.toCustomizedSource(context -> {
+            Optional<String> key = findHostKey(repository);
+            return new UpstreamManifests.Customization(
+                    List.of(platform.git(), key),
+                    files -> ArgoCdManifests.install(files.getFirst(), platform.git(), key));
+        });
         return List.of(
-                new ApplyManifestsStep(
-                        install,
-                        upstream.toCustomizedSource(context -> {
-                            Optional<String> key = findHostKey(repository);
-                            return new UpstreamManifests.Customization(
-                                    List.of(platform.git(), key),
-                                    files -> ArgoCdManifests.install(files.getFirst(), platform.git(), key));
-                        }),
+                new ExpeditedInstallStep(
+                        new ApplyManifestsStep(install, manifests, spec, ports),
+                        ArgoCdManifests.NAMESPACE,
                         spec,
                         ports),
                 new ApplyManifestsStep(

@@ -14,6 +14,7 @@ import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.AwaitWebhookStep;
+import dev.hearth.provision.manifest.ExpeditedInstallStep;
 import dev.hearth.provision.manifest.UpstreamManifests;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepIds;
@@ -68,8 +69,15 @@ final class MetalLbSteps {
                         pools.getLast().ref().toString()),
                 List.of(Edge.hard(PlatformStepIds.METALLB_WEBHOOK, "webhook")));
         return List.of(
-                new ApplyManifestsStep(
-                        install, upstream.toSource(files -> MetalLbManifests.install(files.getFirst())), spec, ports),
+                new ExpeditedInstallStep(
+                        new ApplyManifestsStep(
+                                install,
+                                upstream.toSource(files -> MetalLbManifests.install(files.getFirst())),
+                                spec,
+                                ports),
+                        MetalLbManifests.NAMESPACE,
+                        spec,
+                        ports),
                 new AwaitWebhookStep(webhook, MetalLbManifests.webhookTestObject(), spec, ports),
                 new CreateAddressPoolsStep(
                         new ApplyManifestsStep(poolsInfo, context -> pools, spec, ports), spec, ports));

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Installs a component and prompts the kubelets to re-check its new pods until they are ready.
+ *
+ * <p>The pods of MetalLB and Argo CD need Secrets that are filled in only after the pods are created, and argocd-server
+ * is probed for readiness only every 30 s. A kubelet retries the start, refreshes the Secret volumes and probes a pod
+ * as soon as the pod's annotations change (docs/facts.md, Argo CD: starting). Annotating the pods therefore shortens
+ * the installation without changing the upstream manifests.
+ */
+public final class ExpeditedInstallStep implements Step, GitManifestSource, ScriptExportable {
+    private static final String ANNOTATION = "hearth.dev/sync-request";
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    /** Pod failures are reported only afterwards, so all rounds together must take well under 30 s. */
+    private static final int MAX_ROUNDS = 10;
+
+    private final ApplyManifestsStep delegate;
+    private final String namespace;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param namespace a namespace that holds only the component's pods
+     */
+    public ExpeditedInstallStep(ApplyManifestsStep delegate, String namespace, ClusterSpec spec, StepPorts ports) {
+        this.delegate = delegate;
+        this.namespace = namespace;
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return delegate.info();
+    }
+
+    @Override
+    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
+        return delegate.predictChanges(context);
+    }
+
+    @Override
+    public List<KubernetesManifest> manifests(StepContext context) throws ProblemException, InterruptedException {
+        return delegate.manifests(context);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        return delegate.probe(context);
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) throws ProblemException, InterruptedException {
+        delegate.writeScript(script);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects objects = ports.openApiAtVip(spec, context).objects();
+        boolean isFirstInstall = listPods(objects).isEmpty();
+        delegate.apply(context);
+        for (int round = 1; isFirstInstall && round <= MAX_ROUNDS; round++) {
+            context.sleep(INTERVAL);
+            List<LiveObject> starting =
+                    listPods(objects).stream().filter(pod -> !isReady(pod)).toList();
+            if (starting.isEmpty()) {
+                return;
+            }
+            for (LiveObject pod : starting) {
+                requestSync(objects, pod, round, context);
+            }
+        }
+    }
+
+    private List<LiveObject> listPods(KubernetesObjects objects) throws ProblemException, InterruptedException {
+        return objects.list("v1", "Pod", namespace, "");
+    }
+
+    private static boolean isReady(LiveObject pod) {
+        return pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+    }
+
+    private static void requestSync(KubernetesObjects objects, LiveObject pod, int round, StepContext context)
+            throws InterruptedException {
+        try {
+            objects.annotate(pod.ref(), Map.of(ANNOTATION, String.valueOf(round)));
+        } catch (ProblemException e) {
+            // The pod may be gone, or a policy may forbid the change. The installation does not depend on it.
+            context.log(LocalizableMessage.words(pod.ref(), e.problem().detail()));
+        }
+    }
+}
