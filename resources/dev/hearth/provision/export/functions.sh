@@ -143,13 +143,17 @@ check_owner() { # NODE CLUSTER: fails if the node has a k3s installation from an
   local config first
   config=$(contents "$1" "$k3s_config")
   first=${config%%$'\n'*}
-  if [ -z "$config" ] && on "$1" test ! -e "$k3s_data/server/db" && on "$1" test ! -e "$k3s_data/agent/server-ca.crt"; then return; fi
+  if [ -z "$config" ] && ! has_cluster_data "$1" && on "$1" test ! -e "$k3s_data/agent/server-ca.crt"; then return; fi
   [ "$first" = "# hearth-cluster: $2" ] || stop "$1 has a k3s installation that does not belong to the cluster $2"
 }
 
 has_cluster_data() { # NODE: exits if the node does not respond, because it might have data
   local found
-  found=$(on "$1" sh -c 'if [ -d "$1" ]; then echo data; else echo none; fi' hearth "$k3s_data/server/db") || true
+  # k3s creates db/etcd before it joins, so on a joining server only etcd's write-ahead log proves membership.
+  found=$(on "$1" sh -c 'if [ -d "$1/etcd/member/wal" ]; then echo data
+    elif grep -qs "^server:" "$2"; then echo none
+    elif [ -d "$1/etcd" ] || [ -e "$1/state.db" ]; then echo data
+    else echo none; fi' hearth "$k3s_data/server/db" "$k3s_config") || true
   case $found in
     data) return 0 ;;
     none) return 1 ;;

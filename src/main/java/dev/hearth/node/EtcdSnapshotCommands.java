@@ -114,7 +114,8 @@ public final class EtcdSnapshotCommands {
                         snapshot,
                         K3sPaths.RESTORE_MARKER,
                         marker,
-                        pendingMarker)
+                        pendingMarker,
+                        K3sPaths.CONFIG_DROP_IN_DIR)
                 .asRoot()
                 .withTimeout(Duration.ofMinutes(10));
     }

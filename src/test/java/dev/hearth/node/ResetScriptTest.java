@@ -11,12 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks what the etcd cluster reset script leaves on a server's disk. The script runs in the local shell with fake
@@ -105,6 +108,19 @@ class ResetScriptTest {
         assertEquals("snap restored\n", readMarker());
     }
 
+    /** k3s reads the directory that is named after its configuration file, and the last value of a flag wins. */
+    @ParameterizedTest
+    @ValueSource(strings = {"snap", ""})
+    void passesUserSettingsExceptServerUrlAndS3(String snapshot) throws Exception {
+        Path dropIn = Files.createDirectory(folder.resolve("config.yaml.d")).resolve("90-own.yaml");
+        Files.writeString(dropIn, "secrets-encryption: true\n");
+        fakeProgram("k3s", "cat \"$3\".d/*.yaml > \"$DB/../read\"; echo \"$*\" > \"$DB/../flags\"; " + PRINT_SUCCESS);
+        assertEquals(0, reset(snapshot));
+        assertEquals("secrets-encryption: true\n", Files.readString(folder.resolve("server/read")));
+        assertTrue(Files.readString(folder.resolve("server/flags")).contains(" --server= --etcd-s3=false "));
+        assertTrue(Files.exists(dropIn), "the cleanup removes only the link");
+    }
+
     private String readMarker() throws IOException {
         return Files.readString(folder.resolve("server/hearth-restore"));
     }
@@ -125,6 +141,10 @@ class ResetScriptTest {
         argv.replaceAll(argument -> argument.equals(K3sPaths.RESTORE_MARKER)
                 ? folder.resolve("server/hearth-restore").toString()
                 : argument);
+        Collections.replaceAll(
+                argv,
+                K3sPaths.CONFIG_DROP_IN_DIR,
+                folder.resolve("config.yaml.d").toString());
         ProcessBuilder shell = new ProcessBuilder(argv).inheritIO();
         shell.environment().merge("PATH", folder.resolve("bin").toString(), (path, fakeBin) -> fakeBin + ":" + path);
         shell.environment().put("DB", folder.resolve("server/db").toString());

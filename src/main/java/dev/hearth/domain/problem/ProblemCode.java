@@ -712,6 +712,7 @@ public enum ProblemCode {
     ADD_NODE_TAKEN,
     ADD_VERSION_SKEW,
     ADD_IPV6_MISSING,
+    ADD_IPV6_PRIMARY,
     ADD_FLAGS_DIFFER,
     /** The Node is no longer Ready. Arguments: {@code node}, {@code found} (its conditions). */
     NODE_AWAY,

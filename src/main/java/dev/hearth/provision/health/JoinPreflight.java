@@ -202,7 +202,8 @@ public final class JoinPreflight {
     /**
      * Compares the servers' cluster-wide settings: those that k3s checks when a server joins, and those that servers
      * would keep overwriting if they disagreed. A difference is only a warning, because an explicit value on one server
-     * may equal the default on another. If the cluster does not use etcd, only agents can join.
+     * may equal the default on another. If the cluster does not use etcd, or its primary IP family is IPv6, only agents
+     * can join.
      */
     private void checkServerFlags(List<KubernetesNode> nodes, KubernetesObjects objects)
             throws ProblemException, InterruptedException {
@@ -225,6 +226,13 @@ public final class JoinPreflight {
             objects.get(NodeObjects.node(node.name()))
                     .flatMap(NodeObjects::flags)
                     .ifPresent(flags -> servers.put(node.name(), flags));
+        }
+        Optional<Problem> ipv6Primary = servers.values().stream()
+                .flatMap(flags -> AdoptedClusterRules.findIpv6Primary(newNode, flags).stream())
+                .findFirst();
+        if (ipv6Primary.isPresent()) {
+            findings.add(new Finding("add.flags", "", Status.BLOCKING, "IPv6", ipv6Primary.get()));
+            return;
         }
         List<String> differences = AdoptedClusterRules.findDisagreements(servers);
         if (differences.isEmpty()) {

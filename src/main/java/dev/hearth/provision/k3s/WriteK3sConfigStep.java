@@ -72,9 +72,13 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        Optional<Problem> missingIpv6 = AdoptedClusterRules.findMissingIpv6(spec, node, context);
-        if (missingIpv6.isPresent()) {
-            return new ProbeResult.Impossible(missingIpv6.get());
+        boolean member = context.require(OutputKeys.facts(node.name())).k3s().hasServerData();
+        Optional<Problem> ipFamilyProblem = context.find(OutputKeys.ADOPTED_SETTINGS)
+                .filter(_ -> !member)
+                .flatMap(running -> AdoptedClusterRules.findIpv6Primary(node, running))
+                .or(() -> AdoptedClusterRules.findMissingIpv6(spec, node, context));
+        if (ipFamilyProblem.isPresent()) {
+            return new ProbeResult.Impossible(ipFamilyProblem.get());
         }
         NodeClient shell = ports.shell(node);
         Optional<String> text = shell.readFile(K3sPaths.CONFIG);
@@ -83,7 +87,6 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
         }
         Optional<K3sConfig> existing = K3sConfig.parse(text.get());
         K3sConfig desired = desiredConfig(existing, shell, context);
-        boolean member = context.require(OutputKeys.facts(node.name())).k3s().hasServerData();
         List<String> userSettings = NodeConfigFile.findUserSettings(text.get(), desired);
         LocalizableMessage differences = existing.map(
                         config -> LocalizableMessage.list(NodeConfigs.differences(spec, node, config, desired, member)))

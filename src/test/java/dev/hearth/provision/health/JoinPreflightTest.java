@@ -83,6 +83,19 @@ class JoinPreflightTest {
     }
 
     @Test
+    void acceptsOnlyAgentsWhenPrimaryIpFamilyIsIpv6() throws Exception {
+        IntStream.rangeClosed(1, 3)
+                .forEach(i -> setNodeArguments("node" + i, "\"--service-cidr\",\"fd00:43::/112,10.43.0.0/16\""));
+        Finding found = finding("add.flags", "v1");
+        assertEquals(Status.BLOCKING, found.status());
+        assertEquals(
+                ProblemCode.ADD_IPV6_PRIMARY,
+                Objects.requireNonNull(found.problem()).code());
+        role = "agent";
+        assertEquals(Status.OK, finding("add.flags", "v1").status());
+    }
+
+    @Test
     void reportsVersionSkew() throws Exception {
         assertEquals(Status.OK, finding("add.skew", "v1.37.0+k3s1").status(), "the node gets the running version");
         adopted = "";

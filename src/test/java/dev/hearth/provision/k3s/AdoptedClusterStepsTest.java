@@ -94,6 +94,24 @@ class AdoptedClusterStepsTest {
     }
 
     @Test
+    void refusesServerWhenPrimaryIpFamilyIsIpv6() throws Exception {
+        fixture.withFacts(3, "net.ipv6=eth0 fd00::13 static\n");
+        WriteK3sConfigStep step = new WriteK3sConfigStep(spec, spec.nodes().getLast(), fixture.ports());
+        for (String flag : List.of("--service-cidr=fd00:43::/112,10.43.0.0/16", "--node-ip=fd00::11,192.168.5.11")) {
+            fixture.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.ofArguments(List.of(flag)));
+            assertEquals(
+                    ProblemCode.ADD_IPV6_PRIMARY,
+                    assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
+                            .problem()
+                            .code());
+        }
+        fixture.with(
+                OutputKeys.ADOPTED_SETTINGS,
+                K3sFlags.ofArguments(List.of("--service-cidr=10.43.0.0/16,fd00:43::/112")));
+        assertInstanceOf(ProbeResult.Drifted.class, step.probe(fixture));
+    }
+
+    @Test
     void joiningServerCopiesClusterSettings() {
         fixture.with(
                 OutputKeys.ADOPTED_SETTINGS,

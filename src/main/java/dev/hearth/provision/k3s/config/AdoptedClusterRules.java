@@ -2,6 +2,7 @@
 package dev.hearth.provision.k3s.config;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
@@ -106,6 +107,23 @@ public final class AdoptedClusterRules {
                 ? Optional.of(Problem.blocking(
                         ProblemCode.ADD_IPV6_MISSING,
                         Map.of("node", node.name(), "address", node.address().toString())))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns a problem if the node is a server and the cluster's primary IP family is IPv6. Hearth lists a node's IPv4
+     * address first, and the API server exits unless that address has the family of the first service CIDR
+     * (docs/facts.md, k3s: primary IP family).
+     *
+     * @param running the flags of one of the cluster's servers
+     */
+    public static Optional<Problem> findIpv6Primary(NodeSpec node, K3sFlags running) {
+        // Without service-cidr, k3s derives it from the first node IP.
+        String key = running.values().containsKey("service-cidr") ? "service-cidr" : "node-ip";
+        String value = String.join(",", running.values().getOrDefault(key, List.of()));
+        return node.role() == NodeRole.SERVER && value.split(",", 2)[0].contains(":")
+                ? Optional.of(Problem.blocking(
+                        ProblemCode.ADD_IPV6_PRIMARY, Map.of("node", node.name(), "found", key + ": " + value)))
                 : Optional.empty();
     }
 
