@@ -32,7 +32,7 @@ class BackupLabTest {
 
     @Test
     void restoresConfigMapAndSealedSecretOntoWipedNodes() throws IOException {
-        HearthCli original = existingOrNewCluster();
+        HearthCli original = FullPlatformFixture.openOrBuild(directory, 3);
         original.kubectl().run("create", "configmap", "canary", "--from-literal=value=" + VALUE);
         createSealedSecret(original.kubectl());
         Path file = directory.resolve("home-etcd-snapshot.age");
@@ -60,16 +60,6 @@ class BackupLabTest {
         kubectl.run("delete", "secret", "canary");
         awaitUnsealed(kubectl);
         FullPlatformFixture.assertWorking(hearth);
-    }
-
-    private HearthCli existingOrNewCluster() throws IOException {
-        String existing = System.getProperty("hearth.home");
-        if (existing != null) {
-            return HearthCli.reopen(Path.of(existing));
-        }
-        HearthCli hearth = FullPlatformFixture.prepare(directory, 3);
-        hearth.run("apply").assertSuccess();
-        return hearth;
     }
 
     private void createSealedSecret(Kubectl kubectl) throws IOException {

@@ -29,7 +29,7 @@ class FirstAppLabTest {
     @Test
     void deploysExampleAppSealsSecretsAndRemovesApp(@TempDir Path directory) throws IOException {
         Lab.requireOffline("its Git host");
-        HearthCli hearth = openOrBuild(directory);
+        HearthCli hearth = FullPlatformFixture.openOrBuild(directory, 1);
         Kubectl kubectl = hearth.kubectl();
 
         hearth.run("example-app").assertSuccess().report("deploy the example app");
@@ -70,16 +70,6 @@ class FirstAppLabTest {
                 .contains(APP));
         assertEquals("404", FullPlatformFixture.httpStatus(APP, "/", SimulatedInternet.ACME_PRODUCTION_ROOT));
         hearth.run("example-app", "--remove").assertNoChanges();
-    }
-
-    private static HearthCli openOrBuild(Path directory) throws IOException {
-        String home = System.getProperty("hearth.home");
-        if (home != null) {
-            return HearthCli.reopen(Path.of(home).toAbsolutePath());
-        }
-        HearthCli hearth = FullPlatformFixture.prepare(directory, 1);
-        hearth.run("apply").assertSuccess();
-        return hearth;
     }
 
     private static String secretText(Kubectl kubectl, String name, String key) {

@@ -41,6 +41,17 @@ final class FullPlatformFixture {
         return hearth;
     }
 
+    /** Returns the running cluster that {@code -Dhearth.home=DIR} names, or else resets the lab and builds one. */
+    static HearthCli openOrBuild(Path directory, int servers) throws IOException {
+        String home = System.getProperty("hearth.home");
+        if (home != null) {
+            return HearthCli.reopen(Path.of(home).toAbsolutePath());
+        }
+        HearthCli hearth = prepare(directory, servers);
+        hearth.run("apply").assertSuccess();
+        return hearth;
+    }
+
     static void writePlan(HearthCli hearth, int servers) throws IOException {
         writePlan(hearth, servers, "");
     }
