@@ -60,6 +60,7 @@ public class RemoveNode {
     public PreparedPlan plan(
             ClusterSpec spec, NodeSpec node, AcceptedRemovalRisks acceptedRisks, Optional<Path> planFile)
             throws ProblemException, InterruptedException {
+        PreconditionGuard.requireNone(findBlocker(spec, node.name()));
         NodeRemovalRequest removal = new NodeRemovalRequest(
                 node, acceptedRisks, new PlanNodeInventory(planFiles, clusters, planFile, spec.name()));
         return ports.prepareMaintenance(

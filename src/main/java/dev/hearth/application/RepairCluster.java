@@ -4,20 +4,47 @@ package dev.hearth.application;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.port.Preflight;
 import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.context.StepPorts;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Corrects drift in an existing cluster and creates missing resources. Changes nothing if no cluster exists. */
 public final class RepairCluster {
     private final ClusterScopedAdapters ports;
+    private final CheckRecoveryKit recoveryKit;
+    private final Supplier<Preflight> preflight;
 
-    public RepairCluster(ClusterScopedAdapters ports) {
+    /**
+     * Creates the use case.
+     *
+     * @param preflight called only for a repair, so that the checks' libraries do not delay the first window
+     */
+    public RepairCluster(ClusterScopedAdapters ports, CheckRecoveryKit recoveryKit, Supplier<Preflight> preflight) {
         this.ports = ports;
+        this.recoveryKit = recoveryKit;
+        this.preflight = preflight;
     }
 
+    /** Opens the recovery kit, runs the preflight checks and then plans the repair. Read-only. */
+    public CheckedPlan planAndCheck(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return planAndCheck(spec, () -> plan(spec));
+    }
+
+    CheckedPlan planAndCheck(ClusterSpec spec, PreconditionGuard.Planner planner)
+            throws ProblemException, InterruptedException {
+        Optional<Problem> kitProblem = recoveryKit.tryOpenBeforeApply(spec);
+        return kitProblem.isPresent()
+                ? new CheckedPlan.Refused(kitProblem.get())
+                : PreconditionGuard.afterPreflight(preflight.get(), spec, planner);
+    }
+
+    /** Plans the repair without the checks, as for a dry run. */
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         return plan(spec, ports.offClusterServices(spec));
     }

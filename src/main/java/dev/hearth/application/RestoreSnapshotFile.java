@@ -53,17 +53,11 @@ public final class RestoreSnapshotFile {
         return OperationPreconditions.checkClusterWideChange(spec);
     }
 
-    /**
-     * A restore that may start only if the preflight checks have no unresolved findings.
-     *
-     * @param preflight the checks of the machines, which are the same as before a build
-     */
-    public record CheckedPlan(PreparedPlan plan, Preflight.Report preflight) {}
-
     /** Plans the restore and checks the machines. The file comes first, because a wrong passphrase fails quickly. */
     public CheckedPlan planAndCheck(ClusterSpec spec, Path path, SecretRef passphrase)
             throws ProblemException, InterruptedException {
-        return new CheckedPlan(plan(spec, path, passphrase), preflight.get().inspect(spec));
+        PreparedPlan prepared = plan(spec, path, passphrase);
+        return PreconditionGuard.afterPreflight(preflight.get(), spec, () -> prepared);
     }
 
     /**

@@ -13,9 +13,13 @@ import java.util.Optional;
 /** Repairs a cluster, adds a new Sealed Secrets key and writes that key to the recovery kit. */
 public final class RotateSealingKey {
     private final ClusterScopedAdapters ports;
+    private final RepairCluster repair;
+    private final CheckRecoveryKit recoveryKit;
 
-    public RotateSealingKey(ClusterScopedAdapters ports) {
+    public RotateSealingKey(ClusterScopedAdapters ports, RepairCluster repair, CheckRecoveryKit recoveryKit) {
         this.ports = ports;
+        this.repair = repair;
+        this.recoveryKit = recoveryKit;
     }
 
     /** Returns the reason why the plan rules out a rotation, if any. */
@@ -23,11 +27,27 @@ public final class RotateSealingKey {
         return OperationPreconditions.checkSealingKeyRotation(spec);
     }
 
+    /**
+     * Like {@link #findBlocker}, but also requires the recovery kit's passphrase. The new key must be written to the
+     * kit, and a run would reach that step only after it has created the key.
+     */
+    public Optional<Problem> findRunBlocker(ClusterSpec spec) {
+        return findBlocker(spec).or(() -> recoveryKit.findMissingPassphrase(spec));
+    }
+
+    /** Runs the checks of a repair and then plans the rotation. Read-only. */
+    public CheckedPlan planAndCheck(ClusterSpec spec) throws ProblemException, InterruptedException {
+        Optional<Problem> blocker = findRunBlocker(spec);
+        return blocker.isPresent()
+                ? new CheckedPlan.Refused(blocker.get())
+                : repair.planAndCheck(spec, () -> plan(spec));
+    }
+
+    /** Plans the rotation without the checks, as for a dry run. */
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
         PreconditionGuard.requireNone(findBlocker(spec));
         OffClusterServices services = ports.offClusterServices(spec);
-        return new RepairCluster(ports)
-                .plan(
+        return repair.plan(
                         spec,
                         new OffClusterServices(
                                 services.dnsTests(),

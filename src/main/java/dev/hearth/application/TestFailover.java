@@ -24,6 +24,7 @@ public final class TestFailover {
     }
 
     public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        PreconditionGuard.requireNone(findBlocker(spec));
         return ports.prepareMaintenance(
                 spec, FailoverPlanFactory.plan(spec, ports.forVerifiedCluster(spec)), OperationType.FAILOVER_TEST);
     }

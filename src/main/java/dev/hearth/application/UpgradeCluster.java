@@ -101,12 +101,15 @@ public final class UpgradeCluster {
     }
 
     /**
-     * Returns why the recovery kit cannot be opened, if the upgrade has to update it. The run would find out only after
-     * it has changed the nodes.
+     * Opens the recovery kit if the upgrade has to update it, and then plans the upgrade. The run itself would reach
+     * the kit only after it has changed the nodes.
      */
-    public Optional<Problem> findRecoveryKitProblem(ClusterSpec spec, Options options)
-            throws ProblemException, InterruptedException {
-        return installsComponents(spec, options) ? recoveryKit.tryOpenBeforeApply(spec) : Optional.empty();
+    public CheckedPlan planAndCheck(ClusterSpec spec, Options options) throws ProblemException, InterruptedException {
+        Optional<Problem> kitProblem =
+                installsComponents(spec, options) ? recoveryKit.tryOpenBeforeApply(spec) : Optional.empty();
+        return kitProblem.isPresent()
+                ? new CheckedPlan.Refused(kitProblem.get())
+                : new CheckedPlan.Ready(plan(spec, options));
     }
 
     private boolean installsComponents(ClusterSpec spec, Options options)

@@ -52,11 +52,11 @@ public class UseCases {
     }
 
     public RepairCluster repairCluster() {
-        return new RepairCluster(ports);
+        return new RepairCluster(ports, checkRecoveryKit(), adapters::preflight);
     }
 
     public RotateSealingKey rotateSealingKey() {
-        return new RotateSealingKey(ports);
+        return new RotateSealingKey(ports, repairCluster(), checkRecoveryKit());
     }
 
     public SealSecret sealSecret() {

@@ -43,14 +43,7 @@ final class CommandDispatcher {
                         useCases::setUpDns);
             case PracticeCommand command -> command.run(plans, applier(plans, runner), adapters.initialDraft());
             case RepairCommand command ->
-                command.run(
-                        plans,
-                        runner,
-                        terminal,
-                        adapters.preflight(),
-                        useCases.repairCluster(),
-                        useCases.rotateSealingKey(),
-                        useCases.checkRecoveryKit());
+                command.run(plans, runner, terminal, useCases.repairCluster(), useCases.rotateSealingKey());
             case StatusCommand command ->
                 command.run(
                         plans,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
+import dev.hearth.application.CheckedPlan;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.problem.Problem;
@@ -47,6 +49,19 @@ record CommandPreconditions(Terminal terminal) {
         if (!printPreflight(report, spec)) {
             throw new CommandAbortedException(ExitCodes.FINDINGS);
         }
+    }
+
+    /** Prints the result of an operation's checks. Returns the plan, or aborts the command if a check failed. */
+    PreparedPlan requirePlan(CheckedPlan checked, ClusterSpec spec) throws CommandAbortedException {
+        switch (checked) {
+            case CheckedPlan.Ready ready -> {
+                ready.preflight().ifPresent(report -> printPreflight(report, spec));
+                return ready.plan();
+            }
+            case CheckedPlan.Refused refused -> terminal.printProblem(refused.problem());
+            case CheckedPlan.PreflightFailed failed -> printPreflight(failed.preflight(), spec);
+        }
+        throw new CommandAbortedException(ExitCodes.FINDINGS);
     }
 
     /** Prints the unresolved preflight findings, and returns whether there are none. */

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.RepairCluster;
 import dev.hearth.application.RotateSealingKey;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.Preflight;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -34,21 +33,11 @@ final class RepairCommand extends Subcommand {
     @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
     boolean dryRun;
 
-    int run(
-            PlanLoader plans,
-            PlanRunner runner,
-            Terminal terminal,
-            Preflight preflight,
-            RepairCluster repair,
-            RotateSealingKey rotateKey,
-            CheckRecoveryKit kit)
+    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, RepairCluster repair, RotateSealingKey rotateKey)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec =
                 plans.load(input, dryRun ? PlanLoader.RequiredSecrets.DRY_RUN : PlanLoader.RequiredSecrets.PLATFORM);
         CommandPreconditions refusals = new CommandPreconditions(terminal);
-        if (!dryRun) {
-            refusals.refuseIf(kit.tryOpenBeforeApply(spec));
-        }
         runner.configure(changes, spec);
         if (newKey) {
             refusals.refuseIf(rotateKey.findBlocker(spec));
@@ -58,11 +47,11 @@ final class RepairCommand extends Subcommand {
         }
 
         ClusterDraft draft = plans.readDraft(input);
-        refusals.requirePreflight(preflight.inspect(spec), spec);
+        PreparedPlan prepared =
+                refusals.requirePlan(newKey ? rotateKey.planAndCheck(spec) : repair.planAndCheck(spec), spec);
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), draft));
         RepairReport report = new RepairReport();
-        int exitCode = runner.execute(newKey ? rotateKey.plan(spec) : repair.plan(spec), report)
-                .exitCode();
+        int exitCode = runner.execute(prepared, report).exitCode();
         if (!terminal.isJson()) {
             report.print(terminal, exitCode == ExitCodes.OK);
         }

@@ -88,14 +88,9 @@ final class SnapshotRestoreCommand extends Subcommand {
         preconditions.requireConfirmation(confirm, spec.name(), dryRun);
         plans.prompter().promptForPassphrase(false);
         runner.configure(changes, spec);
-        PreparedPlan prepared;
-        if (dryRun) {
-            prepared = restore.plan(spec, file, SecretRef.recoveryPassphrase());
-        } else {
-            RestoreSnapshotFile.CheckedPlan checked = restore.planAndCheck(spec, file, SecretRef.recoveryPassphrase());
-            preconditions.requirePreflight(checked.preflight(), spec);
-            prepared = checked.plan();
-        }
+        PreparedPlan prepared = dryRun
+                ? restore.plan(spec, file, SecretRef.recoveryPassphrase())
+                : preconditions.requirePlan(restore.planAndCheck(spec, file, SecretRef.recoveryPassphrase()), spec);
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), plans.readDraft(input)));
         int exitCode = runner.runMaintenance(prepared, dryRun);
         if (exitCode == ExitCodes.OK && !dryRun && !terminal.isJson()) {

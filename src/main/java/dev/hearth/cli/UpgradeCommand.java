@@ -59,11 +59,10 @@ final class UpgradeCommand extends Subcommand {
         boolean installsComponents = !skipComponents && loadComponentSecrets(spec, plans, upgrade);
         UpgradeCluster.Options options =
                 new UpgradeCluster.Options(Optional.ofNullable(k3sVersion), !installsComponents, ignoreCompatibility);
-        if (!dryRun) {
-            new CommandPreconditions(terminal).refuseIf(upgrade.findRecoveryKitProblem(spec, options));
-        }
         runner.configure(changes, spec);
-        PreparedPlan prepared = upgrade.plan(spec, options);
+        PreparedPlan prepared = dryRun
+                ? upgrade.plan(spec, options)
+                : new CommandPreconditions(terminal).requirePlan(upgrade.planAndCheck(spec, options), spec);
         int exitCode = runner.runMaintenance(prepared, dryRun);
         SortedMap<String, String> components = prepared.upgrade().newerComponents();
         if (exitCode == ExitCodes.OK && !dryRun && !components.isEmpty()) {

@@ -89,7 +89,12 @@ public final class ViewModelFactory {
     }
 
     public ReviewViewModel review(PageContext context) {
-        return new ReviewViewModel(context, useCases.buildCluster(), useCases.runPlan(), useCases.durationHistory());
+        return new ReviewViewModel(
+                context,
+                useCases.buildCluster(),
+                useCases.checkRecoveryKit(),
+                useCases.runPlan(),
+                useCases.durationHistory());
     }
 
     public ExportViewModel export(PageContext context) {

@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.cluster;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.CheckedPlan;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
@@ -188,7 +189,8 @@ final class MaintenanceDialog {
 
     private List<Node> contentFor(OperationType operation) {
         return switch (operation) {
-            case REPAIR -> List.of(new RepairPane(model.cluster()));
+            case REPAIR -> List.of(new RepairPane(model.cluster()), preflightStatus("maintenance.preflight.running"));
+            case SEALING_KEY -> List.of(preflightStatus("maintenance.preflight.running"));
             case KIT_CHECK ->
                 List.of(
                         fileField(
@@ -231,24 +233,24 @@ final class MaintenanceDialog {
                         snapshotFileField(),
                         snapshotPassphraseField(),
                         confirmationField(new SimpleStringProperty(spec.name())),
-                        preflightStatus());
+                        preflightStatus("maintenance.restore-file.checking"));
             case UPGRADE -> List.of(new UpgradePane(model.upgrade(), model::confirm, texts));
-            case FAILOVER_TEST, SEALING_KEY, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE -> List.of();
+            case FAILOVER_TEST, EXAMPLE_APP, EXAMPLE_APP_REMOVAL, BUILD, ADD_NODE -> List.of();
         };
     }
 
     /** Shows that the machines are being checked, and then where to resolve the findings. */
-    private Node preflightStatus() {
+    private Node preflightStatus(String runningKey) {
         Label status = Labels.wrapping("", "h-small");
         status.setId("maintenance-preflight");
         status.textProperty()
                 .bind(model.preparationProperty()
                         .map(state -> state.loading()
-                                ? texts.get("maintenance.restore-file.checking")
+                                ? texts.get(runningKey)
                                 : state.value()
-                                                .filter(prepared -> !prepared.canStart())
+                                                .filter(CheckedPlan.PreflightFailed.class::isInstance)
                                                 .isPresent()
-                                        ? texts.get("maintenance.restore-file.findings")
+                                        ? texts.get("maintenance.preflight.findings")
                                         : ""));
         status.visibleProperty().bind(status.textProperty().isNotEmpty());
         status.managedProperty().bind(status.visibleProperty());

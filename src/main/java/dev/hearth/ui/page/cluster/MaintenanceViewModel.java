@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.CheckedPlan;
 import dev.hearth.application.DeployExampleApp;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
@@ -62,7 +63,7 @@ public final class MaintenanceViewModel {
     private final ObjectProperty<List<Problem>> blockers = new SimpleObjectProperty<>(List.of());
     private final AsyncValue<EtcdSnapshotListing> snapshots;
     private final AsyncValue<List<LocalVolume>> volumes;
-    private final AsyncValue<Preparation> preparation;
+    private final AsyncValue<CheckedPlan> preparation;
     private final UpgradeViewModel upgrade;
     private final SnapshotFileViewModel snapshotFile;
     private Runnable onClosed = () -> {};
@@ -85,11 +86,13 @@ public final class MaintenanceViewModel {
         this.snapshotFile = new SnapshotFileViewModel(context, useCases, secretStore, this::recompute);
         this.upgrade = new UpgradeViewModel(cluster, useCases.upgrade(), this::recompute);
         this.preparation = new AsyncValue<>(context.background(), context.ui());
-        preparation
-                .stateProperty()
-                .addListener((observable, oldValue, newValue) -> newValue.value()
-                        .filter(Preparation::canStart)
-                        .ifPresentOrElse(prepared -> startRun(prepared.plan()), this::recompute));
+        preparation.stateProperty().addListener((observable, oldValue, newValue) -> {
+            if (newValue.value().orElse(null) instanceof CheckedPlan.Ready checked) {
+                startRun(checked.plan());
+            } else {
+                recompute();
+            }
+        });
         Stream.of(selection, confirmationText, recoveryKitPath)
                 .forEach(text -> text.addListener((observable, oldValue, newValue) -> recompute()));
         selection.addListener((observable, oldValue, newValue) -> loadVolumes());
@@ -160,12 +163,11 @@ public final class MaintenanceViewModel {
     /** Starts the operation. Does nothing while input is missing. */
     void confirm() {
         confirmation.get().filter(request -> ready.get()).ifPresent(request -> {
-            AsyncValue.Loader<Preparation> loader = loaderFor(request);
+            AsyncValue.Loader<CheckedPlan> loader = loaderFor(request);
             preparation.load(() -> {
                 // If the stored plan was changed externally, reloading it cancels this confirmation.
                 var _ = context.draft().syncWithStore();
-                Preparation prepared = loader.load();
-                return new Preparation(prepared.plan().withOperation(request.operation()), prepared.unresolved());
+                return loader.load();
             });
         });
     }
@@ -182,34 +184,33 @@ public final class MaintenanceViewModel {
         confirm();
     }
 
-    private AsyncValue.Loader<Preparation> loaderFor(Confirmation request) {
-        return request.operation() == OperationType.RESTORE_FILE
-                ? snapshotFile.restoreLoader(request.spec())
-                : Preparation.withoutPreflight(planFactoryFor(request));
-    }
-
-    private PlanSupplier planFactoryFor(Confirmation request) {
+    private AsyncValue.Loader<CheckedPlan> loaderFor(Confirmation request) {
         ClusterSpec spec = request.spec();
         String name = selection.get();
         AcceptedRemovalRisks acceptedRisks =
                 new AcceptedRemovalRisks(reducedToleranceAccepted.get(), volumeLossAccepted.get());
         return switch (request.operation()) {
+            case REPAIR -> () -> useCases.repair().planAndCheck(spec);
+            case SEALING_KEY -> () -> useCases.rotateSealingKey().planAndCheck(spec);
+            case UPGRADE -> upgrade.planLoader(spec);
+            case RESTORE_FILE -> snapshotFile.restoreLoader(spec);
             case REMOVAL ->
-                () -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty());
-            case UNINSTALL -> () -> useCases.uninstall().plan(spec);
-            case FAILOVER_TEST -> () -> useCases.testFailover().plan(spec);
-            case KIT_CHECK -> recoveryKitCheckFactory(spec, recoveryKitPath.get(), passphrase.get());
-            case EXAMPLE_APP -> () -> useCases.exampleApp().plan(spec);
-            case EXAMPLE_APP_REMOVAL -> () -> useCases.exampleApp().planRemoval(spec);
-            case REPAIR -> () -> useCases.repair().plan(spec);
-            case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
-            case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
-            case RESTORE -> () -> useCases.snapshots().planRestore(spec, name);
-            case DOWNLOAD -> snapshotFile.downloadFactory(spec);
-            case RESTORE_FILE -> throw new IllegalArgumentException("a restore from a file needs preflight checks");
-            case UPGRADE -> upgrade.planFactory(spec);
-            case BUILD, ADD_NODE -> () -> useCases.build().plan(spec);
+                loaderOf(() -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty()));
+            case UNINSTALL -> loaderOf(() -> useCases.uninstall().plan(spec));
+            case FAILOVER_TEST -> loaderOf(() -> useCases.testFailover().plan(spec));
+            case KIT_CHECK -> loaderOf(recoveryKitCheckFactory(spec, recoveryKitPath.get(), passphrase.get()));
+            case EXAMPLE_APP -> loaderOf(() -> useCases.exampleApp().plan(spec));
+            case EXAMPLE_APP_REMOVAL -> loaderOf(() -> useCases.exampleApp().planRemoval(spec));
+            case SNAPSHOT -> loaderOf(() -> useCases.snapshots().planSnapshot(spec));
+            case RESTORE -> loaderOf(() -> useCases.snapshots().planRestore(spec, name));
+            case DOWNLOAD -> loaderOf(snapshotFile.downloadFactory(spec));
+            case BUILD, ADD_NODE -> loaderOf(() -> useCases.build().plan(spec).withOperation(request.operation()));
         };
+    }
+
+    /** Returns the loader for an operation that needs no checks beyond those of its plan. */
+    private static AsyncValue.Loader<CheckedPlan> loaderOf(PlanSupplier factory) {
+        return () -> new CheckedPlan.Ready(factory.prepare());
     }
 
     /**
@@ -275,11 +276,11 @@ public final class MaintenanceViewModel {
 
     private void recompute() {
         List<Problem> violations = confirmation.get().map(this::findBlockers).orElse(List.of());
-        AsyncValue.State<Preparation> prepared = preparation.stateProperty().getValue();
+        AsyncValue.State<CheckedPlan> prepared = preparation.stateProperty().getValue();
         // A preparation failure is displayed but does not block a retry, because its cause may have been fixed.
         blockers.set(Stream.of(
                         prepared.problem().stream().toList(),
-                        prepared.value().map(Preparation::problems).orElse(List.of()),
+                        prepared.value().map(CheckedPlan::problems).orElse(List.of()),
                         violations)
                 .flatMap(List::stream)
                 .toList());
@@ -302,13 +303,7 @@ public final class MaintenanceViewModel {
                 }));
         switch (request.operation()) {
             case FAILOVER_TEST -> useCases.testFailover().findBlocker(spec).ifPresent(found::add);
-            // Check for the recovery kit's passphrase now: the new sealing key is written to the kit, and a run would
-            // reach that step only at its end.
-            case SEALING_KEY ->
-                useCases.rotateSealingKey()
-                        .findBlocker(spec)
-                        .or(() -> useCases.checkRecoveryKit().findMissingPassphrase(spec))
-                        .ifPresent(found::add);
+            case SEALING_KEY -> useCases.rotateSealingKey().findRunBlocker(spec).ifPresent(found::add);
             case EXAMPLE_APP, EXAMPLE_APP_REMOVAL ->
                 useCases.exampleApp().findBlocker(spec).ifPresent(found::add);
             case UNINSTALL -> useCases.uninstall().findBlocker(spec).ifPresent(found::add);
@@ -458,7 +453,7 @@ public final class MaintenanceViewModel {
     }
 
     /** The state of the planning and checking that follows the confirmation. */
-    ObservableValue<AsyncValue.State<Preparation>> preparationProperty() {
+    ObservableValue<AsyncValue.State<CheckedPlan>> preparationProperty() {
         return preparation.stateProperty();
     }
 

@@ -31,6 +31,7 @@ final class RepairPane extends VBox {
         this.texts = cluster.texts();
         summary.setId("maintenance-repair-summary");
         scroll = UncachedScrollPane.focusableList("maintenance-changes", texts.get("review.changes.title"), rows);
+        scroll.setMinHeight(0);
         scroll.setMaxHeight(MAX_HEIGHT);
         scroll.prefViewportHeightProperty().bind(rows.heightProperty());
         getChildren().addAll(summary, scroll);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
-import dev.hearth.application.RestoreSnapshotFile;
+import dev.hearth.application.CheckedPlan;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.SnapshotDownload;
@@ -72,14 +72,10 @@ final class SnapshotFileViewModel {
         return () -> useCases.downloadSnapshot().plan(spec, UserPaths.parseField(file), ref);
     }
 
-    AsyncValue.Loader<Preparation> restoreLoader(ClusterSpec spec) {
+    AsyncValue.Loader<CheckedPlan> restoreLoader(ClusterSpec spec) {
         String file = path.get();
         SecretRef ref = storePassphrase();
-        return () -> {
-            RestoreSnapshotFile.CheckedPlan checked =
-                    useCases.restoreSnapshotFile().planAndCheck(spec, UserPaths.parseField(file), ref);
-            return new Preparation(checked.plan(), checked.preflight().unresolved(spec.decisions()));
-        };
+        return () -> useCases.restoreSnapshotFile().planAndCheck(spec, UserPaths.parseField(file), ref);
     }
 
     /** An entered passphrase is stored separately, so that a typo cannot replace the recovery kit's. */

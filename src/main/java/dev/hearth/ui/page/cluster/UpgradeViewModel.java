@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.CheckedPlan;
 import dev.hearth.application.UpgradeCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.domain.release.KubernetesMinor;
-import dev.hearth.ui.dryrun.DryRunTask.PlanSupplier;
+import dev.hearth.ui.wizard.AsyncValue;
 import java.util.Optional;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -54,15 +54,9 @@ final class UpgradeViewModel {
                         .isPresent();
     }
 
-    PlanSupplier planFactory(ClusterSpec spec) {
+    AsyncValue.Loader<CheckedPlan> planLoader(ClusterSpec spec) {
         UpgradeCluster.Options options = new UpgradeCluster.Options(enteredVersion(), false, ignoreCompatibility.get());
-        return () -> {
-            Optional<Problem> problem = upgrade.findRecoveryKitProblem(spec, options);
-            if (problem.isPresent()) {
-                throw problem.get().asException();
-            }
-            return upgrade.plan(spec, options);
-        };
+        return () -> upgrade.planAndCheck(spec, options);
     }
 
     private Optional<K3sVersion> enteredVersion() {

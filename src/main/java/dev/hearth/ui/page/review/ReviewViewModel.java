@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.application.BuildCluster;
+import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPreparedPlan;
 import dev.hearth.application.run.StepDurationLoader;
@@ -15,6 +16,7 @@ import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.PlannedChange;
@@ -61,6 +63,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
     private final PageContext context;
     private final BuildCluster buildCluster;
+    private final CheckRecoveryKit recoveryKit;
     private final RunPreparedPlan runPlan;
     private final StepDurationLoader durationHistory;
     private final DraftModel model;
@@ -94,9 +97,11 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     public ReviewViewModel(
             PageContext context,
             BuildCluster buildCluster,
+            CheckRecoveryKit recoveryKit,
             RunPreparedPlan runPlan,
             StepDurationLoader durationHistory) {
         this.buildCluster = buildCluster;
+        this.recoveryKit = recoveryKit;
         this.runPlan = runPlan;
         this.durationHistory = durationHistory;
         this.context = context;
@@ -288,7 +293,22 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
             return UnfinishedRuns.findStart(journal)
                     .map(startedAt -> new InterruptedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
         });
-        dryRunTask.start(() -> durationHistory.applyTo(buildCluster.plan(spec.get())), this);
+        dryRunTask.start(() -> plan(spec.get()), this);
+    }
+
+    /** Opens an existing recovery kit first, because the user may have skipped the page that checks it. */
+    private PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        // A missing passphrase does not prevent the dry run, which reports it if a step needs it.
+        Optional<Problem> kitProblem =
+                recoveryKit.findMissingPassphrase(spec).isPresent() ? Optional.empty() : recoveryKit.tryOpen(spec);
+        if (kitProblem.isPresent()) {
+            boolean wrongPassphrase = kitProblem.get().code() == ProblemCode.KIT_PASSPHRASE_WRONG;
+            throw kitProblem
+                    .get()
+                    .withField(FieldPath.of(wrongPassphrase ? "recovery.passphrase" : "recovery.file"))
+                    .asException();
+        }
+        return durationHistory.applyTo(buildCluster.plan(spec));
     }
 
     @Override

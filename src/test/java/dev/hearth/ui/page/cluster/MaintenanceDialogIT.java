@@ -8,6 +8,7 @@ import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
@@ -18,6 +19,7 @@ import dev.hearth.ui.testing.SimulatedCluster;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Scene;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
@@ -89,6 +91,20 @@ class MaintenanceDialogIT {
                         "_Reset etcd",
                         ((Labeled) scene.lookup("#maintenance-go")).getText(),
                         "a cluster reset restores no snapshot"));
+    }
+
+    @Test
+    void repairStopsAtPreflightFindings() {
+        DashboardFixture drifted = DashboardFixture.built(3);
+        drifted.homelab.setFault(SimulatedFault.CERTIFICATES_OLD, true);
+        drifted.homelab.setFault(SimulatedFault.CLOCK_OFF, true);
+        PageState state = takeScreenshot("cluster-repair-preflight", OperationType.REPAIR, drifted, scene -> {
+            drifted.completeDryRun();
+            ((Button) scene.lookup("#maintenance-go")).fire();
+        });
+        state.assertShows("maintenance-preflight", "nothing was changed");
+        state.assertShows("maintenance-blockers", "clock");
+        state.assertEnabled("maintenance-go");
     }
 
     @Test

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -287,6 +288,25 @@ class MaintenanceViewModelIT {
         assertEquals(
                 List.of(OperationType.REPAIR),
                 started.stream().map(PreparedPlan::operation).toList());
+    }
+
+    @Test
+    void refusesRepairAndNewSealingKeyWhenKitCannotBeOpened() throws Exception {
+        openCluster(DashboardFixture.planned(1, plan -> plan));
+        Path kit = Path.of(Objects.requireNonNull(fixture.cluster.spec().platform())
+                .recovery()
+                .file());
+        fixture.cluster
+                .adapters
+                .recoveryKits()
+                .write(kit, Secret.of("right"), Map.of("plan.yaml", Secret.of("name: home")));
+        fixture.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("wrong"));
+        fixture.completeDryRun();
+        for (OperationType operation : List.of(OperationType.REPAIR, OperationType.SEALING_KEY)) {
+            model.openAndConfirm(operation, "", "", false);
+            assertEquals(List.of(ProblemCode.KIT_PASSPHRASE_WRONG), blockers(), operation.id());
+        }
+        assertEquals(List.of(), started);
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.hearth.ui.testing.InstrumentedAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +64,20 @@ class ReviewViewModelTest {
             background.removeFirst().run();
         }
         assertEquals(List.of(), slow.nodesToReboot(), "the node turned out to need no reboot");
+    }
+
+    @Test
+    void refusesBuildWhenPassphraseDoesNotOpenExistingKit() {
+        Path kit = Path.of("/home/ann/home.kit.age");
+        adapters.recoveryKits.add(kit, "another passphrase");
+        draft.set(UiSamples.simulatedDraft()
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withRecovery(new ClusterDraft.Recovery(kit.toString(), "a drawer", ""))));
+        review.onEnter();
+        assertEquals(
+                Optional.of(ProblemCode.KIT_PASSPHRASE_WRONG),
+                review.stateProperty().get().problem().map(Problem::code));
+        assertFalse(review.onPrimaryAction());
     }
 
     @Test

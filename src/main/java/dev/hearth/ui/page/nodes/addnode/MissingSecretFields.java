@@ -48,6 +48,7 @@ final class MissingSecretFields {
         this.fieldsByPath = fieldsByPath;
         this.onEdited = onEdited;
         kitPassphrase.field().textProperty().addListener((observable, oldValue, newValue) -> edited |= blocked);
+        kitPassphrase.onRejected(this::requestKitPassphrase);
     }
 
     /** Resets {@link #isBlocked} and {@link #wasEdited} for a new check, which uses everything entered so far. */

@@ -31,6 +31,7 @@ final class RecoveryPassphrasePrompt {
     private final SecretField input;
     private Optional<BackgroundTask> verification = Optional.empty();
     private boolean required;
+    private Runnable rejectionHandler = () -> {};
 
     RecoveryPassphrasePrompt(
             PageContext context, DraftModel draft, SecretStore secretStore, CheckRecoveryKit checkRecoveryKit) {
@@ -39,6 +40,11 @@ final class RecoveryPassphrasePrompt {
         this.context = context;
         this.draft = draft;
         this.input = new SecretField(draft, secretStore, SecretRef.recoveryPassphrase(), PATH);
+    }
+
+    /** Sets the handler that displays the field when the kit cannot be opened. */
+    void onRejected(Runnable handler) {
+        rejectionHandler = handler;
     }
 
     FieldModel field() {
@@ -55,10 +61,13 @@ final class RecoveryPassphrasePrompt {
         return isRequired() && findPassphrase().isEmpty();
     }
 
-    /** Verifies the passphrase in the background and continues if it decrypts the kit. */
+    /**
+     * Verifies the passphrase in the background and continues if it decrypts the kit. A passphrase from the keychain or
+     * another page may be wrong too, and must then be asked for.
+     */
     void verify(Runnable onVerified) {
         stop();
-        Optional<ClusterSpec> spec = draft.spec().filter(ignored -> required);
+        Optional<ClusterSpec> spec = draft.spec().filter(_ -> kitPath().isPresent());
 
         if (spec.isEmpty() || findPassphrase().isEmpty()) {
             onVerified.run();
@@ -83,6 +92,8 @@ final class RecoveryPassphrasePrompt {
     }
 
     private void showProblem(Problem problem) {
+        required = true;
+        rejectionHandler.run();
         draft.reportProblems(PATH, List.of(problem.withField(FieldPath.of(PATH))));
         field().markTouched();
     }

@@ -95,6 +95,7 @@ class AddNodeWithoutGitIT {
                 List.of(ProblemCode.GIT_HOST_KEY_CHANGED),
                 model.postponed().problems().stream().map(Problem::code).toList());
         fxThread.run(model::next);
+        fxThread.await("the recovery kit has been opened", () -> !started.isEmpty());
         assertEquals(Optional.empty(), started.getFirst().plan().ordinal(PlatformStepIds.REPOSITORY));
         assertTrue(
                 started.getFirst().plan().ordinal(PlatformStepIds.RECOVERY_KIT).isPresent(),

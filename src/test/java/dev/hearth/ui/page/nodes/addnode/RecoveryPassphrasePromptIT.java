@@ -102,6 +102,22 @@ class RecoveryPassphrasePromptIT {
     }
 
     @Test
+    void asksForPassphraseWhenKnownOneIsWrong() throws Exception {
+        adapters.recoveryKits()
+                .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
+        RecoveryPassphrasePrompt prompt = promptWithKit();
+        secrets.put(SecretRef.recoveryPassphrase(), Secret.of("from the keychain"));
+        MissingSecretFields missing = new MissingSecretFields(
+                new DraftModel(ClusterDraftValidator::validate, adapters.initialDraft()),
+                prompt,
+                _ -> prompt.field(),
+                () -> {});
+        prompt.verify(() -> verified.add("wrong"));
+        assertEquals(List.of(), verified);
+        assertEquals(List.of(prompt.field()), missing.fieldsProperty().getValue());
+    }
+
+    @Test
     void doesNotContinueAfterCancel() throws Exception {
         adapters.recoveryKits()
                 .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
