@@ -211,7 +211,7 @@ class ExportCommandIT extends AbstractCommandTest {
         FakeScriptNodes.ScriptResult result = fakeNodes.run(script, PASSWORD_INPUT);
         assertNotEquals(0, result.exitCode());
         assertTrue(result.out().contains("192.168.5.200 is already in use by 02:00:00:00:00:99"), result::out);
-        Files.createDirectories(fakeNodes.file("node2", "/var/lib/rancher/k3s/server/db"));
+        Files.createDirectories(fakeNodes.file("node2", "/var/lib/rancher/k3s/server/db/etcd/member/wal"));
         assertTrue(fakeNodes
                 .run(script, PASSWORD_INPUT)
                 .out()
