@@ -2,7 +2,7 @@
 # The only place that defines versions, download URLs and checksums. These versions are installed together: 1.36 is the
 # newest Kubernetes minor version that cert-manager 1.21 and Argo CD 3.5 are tested with.
 # Each key after kube-vip, except example-app, is the id of a component.
-# Add sha256 to a file only if it was computed from the real download.
+# Add sha256 to a file only if it was computed from the real file.
 # "kubernetes" is the range of versions that upstream lists for that release (docs/facts.md). Omit it if there is no list.
 schema: 1
 k3s:
@@ -29,7 +29,7 @@ cert-manager:
   manifest: {url: "https://github.com/cert-manager/cert-manager/releases/download/v1.21.2/cert-manager.yaml"}
 metallb:
   version: "v0.16.1"
-  manifest: {url: "https://raw.githubusercontent.com/metallb/metallb/v0.16.1/config/manifests/metallb-native.yaml"}
+  manifest: {url: "https://raw.githubusercontent.com/metallb/metallb/v0.16.1/config/manifests/metallb-native.yaml", sha256: "bf25feebb7582ca7df845efd52ffbc2960d6cbf4cfc972f47fded9f788b67f0b"}
 traefik:
   version: "v3.7.14"
   image: "docker.io/library/traefik:v3.7.14"
@@ -38,8 +38,8 @@ traefik:
 argo-cd:
   version: "v3.5.5"
   kubernetes: "1.33-1.36"
-  manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml"}
-  ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml"}
+  manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml", sha256: "90dc9094bf4c5964afd9c0e35d735e1c2fcbbda4f8e36799c092d9864ed65f50"}
+  ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml", sha256: "1df63dca5a3e143c32a318695d9833b6621124c9312b2a15ef369d7278306c0d"}
 # The optional example app, an HAProxy that serves one page. It is not a component, and upgrades leave it alone.
 example-app:
   version: "2.6.12"
