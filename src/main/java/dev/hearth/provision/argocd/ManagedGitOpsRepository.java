@@ -63,6 +63,27 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
     }
 
     @Override
+    public List<TrackedObject> findOutdated(List<KubernetesManifest> objects)
+            throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            SortedMap<String, String> files = git.files(repository.branch());
+            ManagedFileIndex index = readIndex(files);
+            // An Application's directory has the name of the Application.
+            Set<String> applications = index.checksums().keySet().stream()
+                    .map(path -> path.split("/", -1))
+                    .filter(parts -> parts.length > 1)
+                    .map(parts -> parts[parts.length - 2])
+                    .collect(Collectors.toSet());
+            return objects.stream()
+                    .flatMap(object -> applications.stream().map(name -> new TrackedObject(name, object)))
+                    .filter(each -> index.checksums().containsKey(path(each)))
+                    .filter(each ->
+                            index.stateForUpdate(path(each), content(each.desired()), files) == FileState.OUTDATED)
+                    .toList();
+        }
+    }
+
+    @Override
     public void write(List<TrackedObject> objects) throws ProblemException, InterruptedException {
         try (GitRemote git = repository.open()) {
             Map<String, String> changed = objects.stream()

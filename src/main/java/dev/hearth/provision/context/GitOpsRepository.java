@@ -44,6 +44,12 @@ public interface GitOpsRepository {
     /** Returns those of the objects whose files Hearth wrote and the user deleted. */
     Set<ObjectRef> removed(List<ObjectRef> objects) throws ProblemException, InterruptedException;
 
+    /**
+     * Returns those of the objects whose files are {@link FileState#OUTDATED}. Use it for objects that are missing from
+     * the cluster, and therefore have no annotation that names their Application.
+     */
+    List<TrackedObject> findOutdated(List<KubernetesManifest> objects) throws ProblemException, InterruptedException;
+
     /** Writes the objects' files in one commit. */
     void write(List<TrackedObject> objects) throws ProblemException, InterruptedException;
 
@@ -80,6 +86,11 @@ public interface GitOpsRepository {
             @Override
             public Set<ObjectRef> removed(List<ObjectRef> objects) {
                 return Set.of();
+            }
+
+            @Override
+            public List<TrackedObject> findOutdated(List<KubernetesManifest> objects) {
+                return List.of();
             }
 
             @Override

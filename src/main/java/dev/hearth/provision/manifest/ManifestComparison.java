@@ -29,7 +29,7 @@ record ManifestComparison(List<Row> rows) {
     /**
      * The comparison of one object.
      *
-     * @param application the Application in its tracking annotation; empty if it has none or nothing differs
+     * @param application the Application that tracks it; empty if there is none or nothing differs
      * @param autoSynced whether that Application syncs automatically; if not, nothing reverts a direct apply
      * @param fileState the state of its file; Hearth may change an object that no Application tracks
      */
@@ -69,6 +69,7 @@ record ManifestComparison(List<Row> rows) {
                     false,
                     FileState.OUTDATED);
         });
+        rows = withApplicationsOfOutdatedFiles(rows, api, gitOps);
         Map<String, Boolean> automatic = new HashMap<>();
         for (String name :
                 rows.stream().flatMap(row -> row.application().stream()).collect(Collectors.toSet())) {
@@ -102,15 +103,49 @@ record ManifestComparison(List<Row> rows) {
     }
 
     /**
+     * Sets the Application of each missing object whose file is outdated, so that the file is updated too. Otherwise
+     * Argo CD would revert the recreated object to the old file.
+     */
+    private static List<Row> withApplicationsOfOutdatedFiles(List<Row> rows, KubernetesApi api, GitOpsRepository gitOps)
+            throws ProblemException, InterruptedException {
+        List<KubernetesManifest> missing = rows.stream()
+                .filter(row -> row.applied() == ApplyState.ABSENT)
+                .map(Row::manifest)
+                .toList();
+        if (missing.isEmpty() || !isGitOpsEnabled(api)) {
+            return rows;
+        }
+        Map<ObjectRef, String> applications = new HashMap<>();
+        try {
+            gitOps.findOutdated(missing)
+                    .forEach(each -> applications.put(each.desired().ref(), each.application()));
+        } catch (ProblemException e) {
+            // Access to the repository may depend on the missing objects.
+            return rows;
+        }
+        return rows.stream()
+                .map(row -> new Row(
+                        row.manifest(),
+                        row.applied(),
+                        row.application()
+                                .or(() -> Optional.ofNullable(
+                                        applications.get(row.manifest().ref()))),
+                        row.autoSynced(),
+                        row.fileState()))
+                .toList();
+    }
+
+    private static boolean isGitOpsEnabled(KubernetesApi api) throws ProblemException, InterruptedException {
+        return api.objects().get(ArgoCdManifests.application(GitOpsLayout.ROOT)).isPresent();
+    }
+
+    /**
      * Returns those of the objects that the user removed from Git. If the repository is unreadable, returns none, so
      * that all missing objects are created, because access to the repository may depend on those objects.
      */
     static Set<ObjectRef> findRemovedByUser(List<ObjectRef> objects, KubernetesApi api, GitOpsRepository gitOps)
             throws ProblemException, InterruptedException {
-        if (objects.isEmpty()
-                || api.objects()
-                        .get(ArgoCdManifests.application(GitOpsLayout.ROOT))
-                        .isEmpty()) {
+        if (objects.isEmpty() || !isGitOpsEnabled(api)) {
             return Set.of();
         }
         try {
@@ -138,7 +173,8 @@ record ManifestComparison(List<Row> rows) {
                         row.applied() == ApplyState.ABSENT
                                 ? new PlannedChange(PlannedChange.Verb.CREATE, object, "cluster")
                                 : ObjectChanges.update(row.manifest().ref(), "cluster"));
-            } else if (row.isAutoSyncedWith(FileState.OUTDATED)) {
+            }
+            if (row.isAutoSyncedWith(FileState.OUTDATED)) {
                 changes.add(ObjectChanges.update(row.manifest().ref(), "repository"));
             }
         }

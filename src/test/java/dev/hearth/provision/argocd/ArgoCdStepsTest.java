@@ -224,10 +224,12 @@ class ArgoCdStepsTest {
         KubernetesManifest desired = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"));
         List<GitOpsRepository.TrackedObject> changed = List.of(new GitOpsRepository.TrackedObject("traefik", desired));
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.OUTDATED), gitOps.statesForUpdate(changed));
+        assertEquals(changed, gitOps.findOutdated(List.of(desired)));
 
         gitOps.write(changed);
         assertEquals(desired.yaml(), mainBranch().get(FILE));
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.COMMITTED), gitOps.statesForUpdate(changed));
+        assertEquals(List.of(), gitOps.findOutdated(List.of(desired)));
         fixture.traefikManifest = desired;
         fixture.events.clear();
         assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));

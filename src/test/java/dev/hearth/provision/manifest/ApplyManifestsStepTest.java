@@ -211,6 +211,18 @@ class ApplyManifestsStepTest {
         assertEquals(List.of(DEPLOYMENT), fixture.apis.appliedRefs());
     }
 
+    /** Argo CD would revert an object that is only recreated, and the step would wait until its timeout. */
+    @Test
+    void commitsOutdatedFileOfMissingObject() throws Exception {
+        enableAutoSync();
+        fixture.put(ArgoCdManifests.application("root"), Map.of());
+        setState(CONFIG_MAP, ApplyState.ABSENT);
+        gitOps.fileStates.put(CONFIG_MAP, GitOpsRepository.FileState.OUTDATED);
+        step().apply(fixture);
+        assertEquals(List.of(CONFIG_MAP), fixture.apis.appliedRefs());
+        assertEquals(List.of(CONFIG_MAP), gitOps.committed);
+    }
+
     @Test
     void neitherRecreatesNorAwaitsObjectRemovedFromGit() throws Exception {
         setState(DEPLOYMENT, ApplyState.ABSENT);
