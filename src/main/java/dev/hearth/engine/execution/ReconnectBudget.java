@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how long an apply waits for a node after losing the connection to it. A reboot outlasts a step's few attempts,
- * so the step's timeout applies instead, as it does when a probe loses the connection.
+ * Limits how long an apply waits after losing the connection to a node or to the API server. A reboot, or an API server
+ * that is overloaded while a server joins, outlasts a step's few attempts. The step's timeout therefore applies
+ * instead, as it does when a probe loses the connection.
  */
 final class ReconnectBudget {
     static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -19,7 +20,8 @@ final class ReconnectBudget {
             ProblemCode.SSH_CONNECTION_LOST,
             ProblemCode.SSH_UNREACHABLE,
             ProblemCode.SSH_REFUSED,
-            ProblemCode.SSH_JUMP_REFUSED);
+            ProblemCode.SSH_JUMP_REFUSED,
+            ProblemCode.API_UNREACHABLE);
 
     private final RetryPolicy policy;
     private @Nullable Duration firstLossAt;

@@ -495,6 +495,23 @@ class RetryPolicyTest {
     }
 
     @Test
+    void applyOutlastsUnresponsiveApiServer() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> applyCount.get() == 1
+                                ? ProbeResult.satisfied(LocalizableMessage.verbatim("applied"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("missing")),
+                        context -> {
+                            if (elapsed().toSeconds() < 60) {
+                                throw disconnected(ProblemCode.API_UNREACHABLE).asException();
+                            }
+                            applyCount.incrementAndGet();
+                        })
+                .withRetryPolicy(retryPolicy(Duration.ofMinutes(6))));
+        assertEquals(StepStatus.DONE, step.status());
+    }
+
+    @Test
     void applyFailsIfNodeDoesNotReturnWithinStepTimeout() throws Exception {
         Problem unreachable = disconnected(ProblemCode.SSH_UNREACHABLE);
         StepState step =
