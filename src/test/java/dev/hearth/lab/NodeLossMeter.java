@@ -34,13 +34,13 @@ record NodeLossMeter(Kubectl kubectl, Path directory) {
     void measureEveryNode(String description) throws IOException, InterruptedException {
         List<String> nodes = kubectl.nodeNames();
         for (String node : nodes) {
-            awaitReplicasSpread(nodes.size());
+            awaitReplicasSpread();
             String survivor = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
             measure(description + ", " + node + " cut", node, survivor);
             kubectl.awaitHealthyServers(nodes.size());
             kubectl.awaitPodsReady();
         }
-        awaitReplicasSpread(nodes.size());
+        awaitReplicasSpread();
     }
 
     private void measure(String description, String node, String survivor) throws IOException, InterruptedException {
@@ -110,10 +110,14 @@ record NodeLossMeter(Kubectl kubectl, Path directory) {
         assertTrue(!results.isEmpty() && results.getLast().startsWith("0 "), description + " did not recover:\n" + log);
     }
 
-    private void awaitReplicasSpread(int nodes) {
+    /**
+     * Does not require CoreDNS on every node. The offline lab's k3s resets the replica count when it starts, and the
+     * new replicas can be scheduled before the restarted node is Ready.
+     */
+    private void awaitReplicasSpread() {
         Lab.await(
-                "CoreDNS on every node and Traefik on two",
-                () -> countNodes("kube-system", "k8s-app=kube-dns") == nodes
+                "CoreDNS and Traefik to run on at least two nodes",
+                () -> countNodes("kube-system", "k8s-app=kube-dns") >= 2
                         && countNodes("traefik", "app.kubernetes.io/name=traefik") == 2);
         kubectl.awaitPodsReady();
     }
