@@ -12,6 +12,7 @@ import dev.hearth.node.NodeFacts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Status;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -196,10 +197,11 @@ final class CrossNodeChecks {
                 .map(offset -> CheckResult.shouldFix(ProblemCode.PREFLIGHT_DESKTOP_CLOCK, formatSkew(offset), "30 s"));
     }
 
+    /** Rounds to the nearest minute, so that a skew of whole minutes does not vary with the measurement. */
     private static String formatSkew(Duration offset) {
         return offset.toMinutes() < 1
                 ? String.format(Locale.ROOT, "%.1f s", offset.toMillis() / 1000.0)
-                : DurationFormat.format(offset);
+                : DurationFormat.format(offset.plusSeconds(30).truncatedTo(ChronoUnit.MINUTES));
     }
 
     private CheckResult checkReachability(SurveyedNode node) {

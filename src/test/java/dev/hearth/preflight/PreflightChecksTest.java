@@ -272,6 +272,7 @@ class PreflightChecksTest {
         "31,BLOCKING,31.0 s",
         "-31,BLOCKING,31.0 s",
         "-420,BLOCKING,7 min",
+        "-418,BLOCKING,7 min",
         "-94608000,BLOCKING,1095 d"
     })
     void comparesClockWithOtherNodes(long seconds, Status status, String found) throws ProblemException {
