@@ -6,15 +6,10 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.plan.PlannedChange;
-import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
-import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.export.ScriptExportable;
-import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.DelegatingStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +22,7 @@ import java.util.Map;
  * as soon as the pod's annotations change (docs/facts.md, Argo CD: starting). Annotating the pods therefore shortens
  * the installation without changing the upstream manifests.
  */
-public final class ExpeditedInstallStep implements Step, GitManifestSource, ScriptExportable {
+public final class ExpeditedInstallStep extends DelegatingStep implements GitManifestSource {
     private static final String ANNOTATION = "hearth.dev/sync-request";
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -45,6 +40,7 @@ public final class ExpeditedInstallStep implements Step, GitManifestSource, Scri
      * @param namespace a namespace that holds only the component's pods
      */
     public ExpeditedInstallStep(ApplyManifestsStep delegate, String namespace, ClusterSpec spec, StepPorts ports) {
+        super(delegate);
         this.delegate = delegate;
         this.namespace = namespace;
         this.spec = spec;
@@ -52,28 +48,8 @@ public final class ExpeditedInstallStep implements Step, GitManifestSource, Scri
     }
 
     @Override
-    public StepInfo info() {
-        return delegate.info();
-    }
-
-    @Override
-    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
-        return delegate.predictChanges(context);
-    }
-
-    @Override
     public List<KubernetesManifest> manifests(StepContext context) throws ProblemException, InterruptedException {
         return delegate.manifests(context);
-    }
-
-    @Override
-    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        return delegate.probe(context);
-    }
-
-    @Override
-    public void writeScript(ScriptSection script) throws ProblemException, InterruptedException {
-        delegate.writeScript(script);
     }
 
     @Override

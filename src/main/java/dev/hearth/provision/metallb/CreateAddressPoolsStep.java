@@ -8,17 +8,13 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.plan.PlannedChange;
-import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
-import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.cluster.AddressConflictCheck;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.GitManifestSource;
+import dev.hearth.provision.step.DelegatingStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,35 +23,21 @@ import java.util.Optional;
  * Creates MetalLB's address pools. Before the ingress IP is announced for the first time, the step checks that no other
  * device on the LAN uses it, because the preflight result may be an hour old.
  */
-final class CreateAddressPoolsStep implements Step, GitManifestSource, ScriptExportable {
+final class CreateAddressPoolsStep extends DelegatingStep implements GitManifestSource {
     private final ApplyManifestsStep delegate;
     private final ClusterSpec spec;
     private final StepPorts ports;
 
     CreateAddressPoolsStep(ApplyManifestsStep delegate, ClusterSpec spec, StepPorts ports) {
+        super(delegate);
         this.delegate = delegate;
         this.spec = spec;
         this.ports = ports;
     }
 
     @Override
-    public StepInfo info() {
-        return delegate.info();
-    }
-
-    @Override
-    public List<PlannedChange> predictChanges(StepContext context) throws InterruptedException {
-        return delegate.predictChanges(context);
-    }
-
-    @Override
     public List<KubernetesManifest> manifests(StepContext context) throws ProblemException, InterruptedException {
         return delegate.manifests(context);
-    }
-
-    @Override
-    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        return delegate.probe(context);
     }
 
     @Override
