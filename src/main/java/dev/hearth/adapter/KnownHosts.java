@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter;
 
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshPublicKey;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -73,7 +71,7 @@ public final class KnownHosts {
         try {
             replace(newLines);
         } catch (IOException e) {
-            throw storageError(e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -83,7 +81,7 @@ public final class KnownHosts {
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw storageError(e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -94,13 +92,6 @@ public final class KnownHosts {
                         .map(line -> line + "\n")
                         .collect(Collectors.joining())
                         .getBytes(StandardCharsets.UTF_8));
-    }
-
-    private ProblemException storageError(IOException e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                        .withDetail(e.toString()),
-                e);
     }
 
     /**

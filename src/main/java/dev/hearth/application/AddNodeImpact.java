@@ -5,7 +5,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.PlannedChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,9 +49,9 @@ public record AddNodeImpact(List<String> existingNodes, List<PlannedChange> chan
         int count = existingNodeChangeCount();
         return count == 0
                 ? Optional.empty()
-                : Optional.of(Problem.blocking(
-                        ProblemCode.OTHERS_WOULD_CHANGE,
-                        Map.of("found", String.valueOf(count), "nodes", existingNodeNames())));
+                : Optional.of(Problem.blocking(ProblemCode.OTHERS_WOULD_CHANGE)
+                        .withArg("found", count)
+                        .withArg("nodes", existingNodeNames()));
     }
 
     private Stream<PlannedChange> changesOnExistingNodes() {

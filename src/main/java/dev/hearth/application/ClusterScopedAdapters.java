@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -97,9 +96,9 @@ public final class ClusterScopedAdapters {
         Secret secret = adapters.secrets()
                 .find(passphrase)
                 .filter(found -> !found.isEmpty())
-                .orElseThrow(() -> Problem.blocking(
-                                ProblemCode.SNAPSHOT_FILE_PASSPHRASE_MISSING,
-                                Map.of("path", path.toString(), "name", passphrase.name()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SNAPSHOT_FILE_PASSPHRASE_MISSING)
+                        .withArg("path", path)
+                        .withArg("name", passphrase.name())
                         .asException());
         return new SnapshotFile(path, secret, snapshotFiles());
     }

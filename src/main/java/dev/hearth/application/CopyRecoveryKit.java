@@ -11,7 +11,6 @@ import dev.hearth.support.UserFileWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -64,7 +63,8 @@ public final class CopyRecoveryKit {
         kits.copy(source, target);
         Optional<String> checksum = kits.checksum(target);
         if (checksum.isEmpty() || !checksum.equals(kits.checksum(source))) {
-            throw Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", target.toString()))
+            throw Problem.blocking(ProblemCode.KIT_DAMAGED)
+                    .withArg("path", target)
                     .asException();
         }
         UserFileWriter.writeText(clusters.folder(cluster).resolve(RECORD_FILE), checksum.get() + "\n" + target);

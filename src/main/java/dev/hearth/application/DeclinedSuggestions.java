@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.application;
 
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -19,7 +17,7 @@ record DeclinedSuggestions(Path file) {
         try {
             return Files.exists(file) ? new TreeSet<>(Files.readAllLines(file)) : Set.of();
         } catch (IOException e) {
-            throw unwritableError(e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -29,14 +27,7 @@ record DeclinedSuggestions(Path file) {
         try {
             AtomicFile.replace(file, (String.join("\n", ids) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw unwritableError(e);
+            throw FileErrors.unwritable(file, e);
         }
-    }
-
-    private ProblemException unwritableError(IOException cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                        .withDetail(cause.toString()),
-                cause);
     }
 }

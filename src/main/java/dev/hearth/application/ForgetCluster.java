@@ -3,19 +3,18 @@ package dev.hearth.application;
 
 import dev.hearth.application.run.JournalStore;
 import dev.hearth.domain.message.EnumIds;
-import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Keychain;
 import dev.hearth.provision.argocd.PasswordFile;
+import dev.hearth.support.FileErrors;
 import dev.hearth.support.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Deletes what this computer stores about a cluster or draft. It contacts no machine, so the cluster keeps running. */
 public final class ForgetCluster {
@@ -65,10 +64,7 @@ public final class ForgetCluster {
                     .map(entry -> folder.relativize(entry).toString())
                     .toList();
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", folder.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(folder, e);
         }
         List<StoredSecret> secrets = new ArrayList<>();
         for (StoredSecret secret : StoredSecret.values()) {

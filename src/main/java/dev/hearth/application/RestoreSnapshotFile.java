@@ -78,10 +78,10 @@ public final class RestoreSnapshotFile {
         Releases releases = pinned.withK3s(pinned.k3s().compatibleWith(snapshot.k3sVersion()));
         if (!K3sVersion.isSameMinor(snapshot.k3sVersion(), releases.k3s().version())) {
             throw Problem.blocking(ProblemCode.SNAPSHOT_FILE_OTHER_MINOR)
-                    .withArg("path", path.toString())
+                    .withArg("path", path)
                     .withArg("found", snapshot.k3sVersion())
                     .withArg("required", releases.k3s().version())
-                    .withArg("folder", ports.recoveryStorage(spec).folder().toString())
+                    .withArg("folder", ports.recoveryStorage(spec).folder())
                     .asException();
         }
         StepPorts stepPorts = ports.forSteps(spec);

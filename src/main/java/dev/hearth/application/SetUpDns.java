@@ -106,7 +106,7 @@ public final class SetUpDns {
                 api.createAddressRecord(zone, platform.wildcard(), ingress);
             } else if (!existing.contains("A " + ingress)) {
                 throw Problem.warning(ProblemCode.DNS_RECORD_EXISTS, record)
-                        .withArg("found", String.join(", ", existing))
+                        .withArg("found", existing)
                         .asException();
             }
             return existing.isEmpty();

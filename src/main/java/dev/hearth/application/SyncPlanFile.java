@@ -2,18 +2,16 @@
 package dev.hearth.application;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -98,7 +96,7 @@ public final class SyncPlanFile {
         try {
             return Files.exists(link) ? Files.readAllLines(link) : List.of();
         } catch (IOException e) {
-            throw storeError(link, e);
+            throw FileErrors.unwritable(link, e);
         }
     }
 
@@ -107,14 +105,7 @@ public final class SyncPlanFile {
         try {
             AtomicFile.replace(link, (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw storeError(link, e);
+            throw FileErrors.unwritable(link, e);
         }
-    }
-
-    private static ProblemException storeError(Path link, IOException cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", link.toString()))
-                        .withDetail(cause.toString()),
-                cause);
     }
 }

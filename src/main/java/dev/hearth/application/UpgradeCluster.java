@@ -23,7 +23,6 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.upgrade.UpgradePlanFactory;
 import dev.hearth.provision.upgrade.UpgradeTarget;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -146,9 +145,9 @@ public final class UpgradeCluster {
 
     private static Releases.K3s deriveRelease(Releases.K3s listed, K3sVersion version) throws ProblemException {
         return listed.withVersion(version.toString())
-                .orElseThrow(() -> Problem.blocking(
-                                ProblemCode.K3S_VERSION_UNLISTED,
-                                Map.of("found", listed.version(), "required", version.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.K3S_VERSION_UNLISTED)
+                        .withArg("found", listed.version())
+                        .withArg("required", version)
                         .asException());
     }
 

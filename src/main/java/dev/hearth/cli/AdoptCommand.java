@@ -89,7 +89,8 @@ final class AdoptCommand extends Subcommand {
             throws ProblemException, InterruptedException {
         Path target = Objects.requireNonNull(file);
         if (Files.exists(target)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString()))
+            throw Problem.blocking(ProblemCode.FILE_EXISTS)
+                    .withArg("path", target)
                     .asException();
         }
         ClusterDraft initialDraft = ClusterDraft.empty()

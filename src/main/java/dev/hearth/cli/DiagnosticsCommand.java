@@ -48,7 +48,8 @@ final class DiagnosticsCommand extends Subcommand {
         ClusterDraft draft = plans.files().read(Objects.requireNonNull(plan)).draft();
         Path file = target != null ? target : Path.of(diagnostics.suggestFileName(draft));
         if (Files.exists(file)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", file.toString()))
+            throw Problem.blocking(ProblemCode.FILE_EXISTS)
+                    .withArg("path", file)
                     .asException();
         }
         plans.secrets().loadFromFile(secrets, ClusterDraftValidator.parseNodes(draft));

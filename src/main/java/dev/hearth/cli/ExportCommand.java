@@ -36,7 +36,8 @@ final class ExportCommand extends Subcommand {
     int run(PlanLoader plans, Terminal terminal, ExportScript exportScript)
             throws ProblemException, InterruptedException, CommandAbortedException {
         if (target != null && Files.exists(target)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString()))
+            throw Problem.blocking(ProblemCode.FILE_EXISTS)
+                    .withArg("path", target)
                     .asException();
         }
         String script = exportScript.render(plans.validate(plans.files().read(Objects.requireNonNull(plan))));

@@ -177,9 +177,8 @@ public final class HearthCommand implements Callable<Integer> {
                         .getOut()
                         .println(jsonFormat.problem(
                                 Instant.now(),
-                                Problem.blocking(
-                                        ProblemCode.COMMAND_NOT_UNDERSTOOD,
-                                        Map.of("found", String.valueOf(exception.getMessage())))));
+                                Problem.blocking(ProblemCode.COMMAND_NOT_UNDERSTOOD)
+                                        .withArg("found", String.valueOf(exception.getMessage()))));
             }
             return defaultHandler.handleParseException(exception, args);
         });

@@ -105,7 +105,7 @@ record PlanLoader(
                             .isPresent())
                     .map(ip -> problem.withArg("code", "resolved")
                             .withArg("host", host)
-                            .withArg("suggestion", ip.toString()))
+                            .withArg("suggestion", ip))
                     .orElse(problem);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

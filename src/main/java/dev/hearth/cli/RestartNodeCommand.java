@@ -9,7 +9,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +41,8 @@ final class RestartNodeCommand extends Subcommand {
     int run(PlanLoader plans, PlanRunner runner, Terminal terminal, RestartNode restart, AppsReport apps)
             throws ProblemException, InterruptedException, CommandAbortedException {
         if (all == (name != null)) {
-            terminal.printProblem(Problem.blocking(
-                    ProblemCode.COMMAND_NOT_UNDERSTOOD, Map.of("found", "@health.restart.node-or-all")));
+            terminal.printProblem(Problem.blocking(ProblemCode.COMMAND_NOT_UNDERSTOOD)
+                    .withArg("found", "@health.restart.node-or-all"));
             return ExitCodes.USAGE;
         }
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);

@@ -64,7 +64,8 @@ final class SealCommand extends Subcommand {
     int run(PlanLoader plans, Terminal terminal, SealSecret sealSecret)
             throws ProblemException, InterruptedException, CommandAbortedException {
         if (target != null && Files.exists(target)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString()))
+            throw Problem.blocking(ProblemCode.FILE_EXISTS)
+                    .withArg("path", target)
                     .asException();
         }
         ClusterSpec spec = plans.validate(plans.files().read(Objects.requireNonNull(plan)));

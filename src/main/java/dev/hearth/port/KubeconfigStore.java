@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 
 /** Manages the user's kubeconfig file and the kubeconfigs in cluster folders. */
@@ -107,7 +106,8 @@ public interface KubeconfigStore {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE)
+                    .withArg("path", file)
                     .withDetail(String.valueOf(e.getMessage()))
                     .asException();
         }

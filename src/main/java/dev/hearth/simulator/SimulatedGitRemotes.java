@@ -137,7 +137,7 @@ final class SimulatedGitRemotes implements GitRemoteFactory {
                 if (presented.trust() == SshHostKey.Trust.CHANGED) {
                     throw Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED)
                             .withArg("host", ssh.host())
-                            .withArg("pinned", String.join(", ", presented.pinned()))
+                            .withArg("pinned", presented.pinned())
                             .withArg("found", presented.fingerprint())
                             .withRetry(RetryHint.NEVER)
                             .asException();

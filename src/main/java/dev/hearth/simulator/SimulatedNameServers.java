@@ -105,8 +105,8 @@ final class SimulatedNameServers implements DnsLookup {
     private void reachPublicDns() throws ProblemException, InterruptedException {
         world.sleep(ROUND_TRIP);
         if (isBlocked()) {
-            throw Problem.blocking(
-                            ProblemCode.DNS_UNREACHABLE, Map.of("server", SimulatedDnsRecords.PRIMARY_SERVER.name()))
+            throw Problem.blocking(ProblemCode.DNS_UNREACHABLE)
+                    .withArg("server", SimulatedDnsRecords.PRIMARY_SERVER.name())
                     .withDetail("DNS query timed out")
                     .withRetry(RetryHint.SOON)
                     .asException();

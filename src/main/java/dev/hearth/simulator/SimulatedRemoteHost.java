@@ -113,10 +113,9 @@ final class SimulatedRemoteHost implements RemoteHost {
         try (InputStream in = source.open()) {
             content = in.readAllBytes();
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", target))
-                            .withDetail(e.toString()),
-                    e);
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", target))
+                    .withDetail(e.toString())
+                    .asException(e);
         }
         if (!Sha256.hexOf(content).equals(sha256)) {
             throw Problem.blocking(ProblemCode.UPLOAD_CORRUPT, Map.of("host", access.host(), "path", target))
@@ -163,7 +162,8 @@ final class SimulatedRemoteHost implements RemoteHost {
             transfer.onProgress(size * chunk / CHUNKS, size);
         }
         if (!Sha256.hexOf(content).equals(sha256)) {
-            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED)
+                    .withArg("path", source)
                     .asException();
         }
         world.withLock(now -> {
@@ -200,10 +200,10 @@ final class SimulatedRemoteHost implements RemoteHost {
         try {
             return Files.readAllBytes(source);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE)
+                    .withArg("path", source)
+                    .withDetail(e.toString())
+                    .asException(e);
         }
     }
 }

@@ -68,10 +68,11 @@ public final class ChecksumLockFile implements FirstSeenChecksums {
                 throw corruptFileError("empty", null);
             }
             if (content.schema() > SCHEMA) {
-                throw new ProblemException(Problem.blocking(ProblemCode.STORE_NEWER)
-                        .withArg("path", file.toString())
-                        .withArg("found", String.valueOf(content.schema()))
-                        .withArg("required", String.valueOf(SCHEMA)));
+                throw Problem.blocking(ProblemCode.STORE_NEWER)
+                        .withArg("path", file)
+                        .withArg("found", content.schema())
+                        .withArg("required", SCHEMA)
+                        .asException();
             }
             for (FileEntry entry : content.files().values()) {
                 if (entry == null || entry.sha256() == null || !entry.sha256().matches("[0-9a-f]{64}")) {
@@ -88,7 +89,8 @@ public final class ChecksumLockFile implements FirstSeenChecksums {
 
     private ProblemException corruptFileError(String detail, @Nullable Exception cause) {
         Map<String, String> args = Map.of("path", file.toString(), "kept", file.toString());
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_CORRUPT, args).withDetail(detail), cause);
+        return Problem.blocking(ProblemCode.STORE_CORRUPT, args)
+                .withDetail(detail)
+                .asException(cause);
     }
 }

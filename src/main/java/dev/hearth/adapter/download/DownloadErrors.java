@@ -96,15 +96,16 @@ final class DownloadErrors {
     static ProblemException diskFull(Path path, long needed, long free, @Nullable IOException e) {
         Map<String, String> args = Map.of(
                 "host", "localhost", "path", path.toString(), "needed", formatSize(needed), "free", formatSize(free));
-        return new ProblemException(
-                Problem.blocking(ProblemCode.DISK_FULL, args).withDetail(e == null ? "" : describe(e)), e);
+        return Problem.blocking(ProblemCode.DISK_FULL, args)
+                .withDetail(e == null ? "" : describe(e))
+                .asException(e);
     }
 
     static ProblemException unwritable(Path path, IOException e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                        .withDetail(describe(e)),
-                e);
+        return Problem.blocking(ProblemCode.STORE_UNWRITABLE)
+                .withArg("path", path)
+                .withDetail(describe(e))
+                .asException(e);
     }
 
     static Problem problem(ProblemCode code, String url) {

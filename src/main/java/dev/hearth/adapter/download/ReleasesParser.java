@@ -112,10 +112,9 @@ final class ReleasesParser {
      * @param location the source, with the line number if known
      */
     static ProblemException unreadable(String location, String detail, @Nullable Exception cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.RELEASES_UNREADABLE, Map.of("source", location))
-                        .withDetail(detail),
-                cause);
+        return Problem.blocking(ProblemCode.RELEASES_UNREADABLE, Map.of("source", location))
+                .withDetail(detail)
+                .asException(cause);
     }
 
     private String locationOf(JsonProcessingException e) {

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.keychain;
 
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Keychain;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import dev.hearth.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +68,7 @@ public final class SystemKeychain implements Keychain {
                 AtomicFile.replace(markerFile, account.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 backend.delete(account);
-                throw unwritable(markerFile, e);
+                throw FileErrors.unwritable(markerFile, e);
             }
         }
     }
@@ -82,7 +81,7 @@ public final class SystemKeychain implements Keychain {
             try {
                 Files.deleteIfExists(markerFile);
             } catch (IOException e) {
-                throw unwritable(markerFile, e);
+                throw FileErrors.unwritable(markerFile, e);
             }
             backend.delete(account.get());
         }
@@ -99,14 +98,7 @@ public final class SystemKeychain implements Keychain {
                     ? Optional.of(Files.readString(markerFile).strip())
                     : Optional.empty();
         } catch (IOException e) {
-            throw unwritable(markerFile, e);
+            throw FileErrors.unwritable(markerFile, e);
         }
-    }
-
-    private static ProblemException unwritable(Path path, IOException cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                        .withDetail(cause.toString()),
-                cause);
     }
 }

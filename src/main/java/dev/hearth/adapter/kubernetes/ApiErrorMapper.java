@@ -127,9 +127,8 @@ record ApiErrorMapper(String server, Duration timeout) {
                     .withRetry(RetryHint.SOON);
         }
         if (message.contains(ETCD_NO_SPACE) || message.contains(ETCD_CORRUPT)) {
-            return Problem.blocking(
-                            ProblemCode.ETCD_ALARM,
-                            Map.of("code", message.contains(ETCD_CORRUPT) ? "corrupt" : "nospace"))
+            return Problem.blocking(ProblemCode.ETCD_ALARM)
+                    .withArg("code", message.contains(ETCD_CORRUPT) ? "corrupt" : "nospace")
                     .withDetail(message);
         }
         if (code >= 500 || code == 429 || code == 408) {
@@ -153,9 +152,8 @@ record ApiErrorMapper(String server, Duration timeout) {
             // eventually reaches the time of issue.
             boolean notYetValid = certificate.get() instanceof CertificateNotYetValidException;
             boolean outsideValidity = notYetValid || certificate.get() instanceof CertificateExpiredException;
-            return Problem.blocking(
-                            outsideValidity ? ProblemCode.API_CERTIFICATE_TIME : ProblemCode.API_CERTIFICATE,
-                            Map.of("address", server))
+            return Problem.blocking(outsideValidity ? ProblemCode.API_CERTIFICATE_TIME : ProblemCode.API_CERTIFICATE)
+                    .withArg("address", server)
                     .withDetail(describe(certificate.get()))
                     .withRetry(notYetValid ? RetryHint.SOON : RetryHint.AFTER_FIX);
         }

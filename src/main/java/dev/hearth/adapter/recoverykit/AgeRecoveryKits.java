@@ -118,10 +118,10 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
     }
 
     private static ProblemException unwritable(Path file, Exception e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
-                        .withDetail(e.toString()),
-                e);
+        return Problem.blocking(ProblemCode.KIT_UNWRITABLE)
+                .withArg("path", file)
+                .withDetail(e.toString())
+                .asException(e);
     }
 
     @Override
@@ -150,14 +150,15 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
         } catch (ScryptRecipient.NotEnoughMemoryException e) {
             throw e.toProblem(file);
         } catch (ScryptRecipient.WrongPassphraseException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())), e);
+            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG)
+                    .withArg("path", file)
+                    .asException(e);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw hasKitHeader(file)
-                    ? new ProblemException(
-                            Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString()))
-                                    .withDetail(e.toString()),
-                            e)
+                    ? Problem.blocking(ProblemCode.KIT_DAMAGED)
+                            .withArg("path", file)
+                            .withDetail(e.toString())
+                            .asException(e)
                     : unreadable(file, e);
         }
     }
@@ -180,10 +181,10 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
     }
 
     private static ProblemException unreadable(Path file, Exception e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.KIT_UNREADABLE, Map.of("path", file.toString()))
-                        .withDetail(e.toString()),
-                e);
+        return Problem.blocking(ProblemCode.KIT_UNREADABLE)
+                .withArg("path", file)
+                .withDetail(e.toString())
+                .asException(e);
     }
 
     private Path expandHome(Path file) {

@@ -97,8 +97,9 @@ public final class AgeSnapshotFiles implements SnapshotFileStore {
         } catch (ScryptRecipient.NotEnoughMemoryException e) {
             throw e.toProblem(file);
         } catch (ScryptRecipient.WrongPassphraseException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.SNAPSHOT_FILE_PASSPHRASE_WRONG, Map.of("path", file.toString())), e);
+            throw Problem.blocking(ProblemCode.SNAPSHOT_FILE_PASSPHRASE_WRONG)
+                    .withArg("path", file)
+                    .asException(e);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw failure(ProblemCode.SNAPSHOT_FILE_UNREADABLE, file, e);
         }
@@ -138,8 +139,10 @@ public final class AgeSnapshotFiles implements SnapshotFileStore {
     }
 
     private static ProblemException failure(ProblemCode code, Path file, Exception cause) {
-        return new ProblemException(
-                Problem.blocking(code, Map.of("path", file.toString())).withDetail(cause.toString()), cause);
+        return Problem.blocking(code)
+                .withArg("path", file)
+                .withDetail(cause.toString())
+                .asException(cause);
     }
 
     private Path expandHome(Path file) {

@@ -77,12 +77,11 @@ final class ScryptRecipient implements RecipientStanzaWriter, RecipientStanzaRea
 
         ProblemException toProblem(Path file) {
             String mebibytes = String.valueOf(((128L * BLOCK_SIZE) << workFactor) >> 20);
-            return new ProblemException(
-                    Problem.blocking(ProblemCode.SCRYPT_MEMORY)
-                            .withArg("path", file.toString())
-                            .withArg("found", String.valueOf(workFactor))
-                            .withArg("required", mebibytes),
-                    this);
+            return Problem.blocking(ProblemCode.SCRYPT_MEMORY)
+                    .withArg("path", file)
+                    .withArg("found", workFactor)
+                    .withArg("required", mebibytes)
+                    .asException(this);
         }
     }
 

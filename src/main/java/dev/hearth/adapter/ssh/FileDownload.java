@@ -38,7 +38,7 @@ final class FileDownload implements AutoCloseable {
             throw Problem.blocking(ProblemCode.COMMAND_FAILED)
                     .withArg("host", host.access().host())
                     .withArg("command", "download")
-                    .withArg("code", Integer.toString(result.exitCode()))
+                    .withArg("code", result.exitCode())
                     .withDetail(result.stderr().strip())
                     .asException();
         }

@@ -96,7 +96,8 @@ final class FileUpload {
             throw unreadable(source.toString(), e);
         }
         if (result.exitCode() == EXIT_CHECKSUM_MISMATCH && !isSourceIntact(source, sha256)) {
-            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED)
+                    .withArg("path", source)
                     .withDetail(result.stdout().strip())
                     .asException();
         }
@@ -203,9 +204,8 @@ final class FileUpload {
     }
 
     private static ProblemException unreadable(String source, Exception e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source))
-                        .withDetail(e.toString()),
-                e);
+        return Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source))
+                .withDetail(e.toString())
+                .asException(e);
     }
 }

@@ -117,9 +117,9 @@ final class JschRemoteHost implements RemoteHost {
         SudoLockoutGuard sudoGuard = connection.sudoGuard();
         try (SudoLockoutGuard.Attempt attempt = sudoGuard.beginAttempt(password)) {
             if (sudoGuard.wasRejected(password)) {
-                throw Problem.blocking(
-                                ProblemCode.SUDO_PASSWORD_WRONG,
-                                Map.of("host", access().host(), "user", access().user()))
+                throw Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG)
+                        .withArg("host", access().host())
+                        .withArg("user", access().user())
                         .withDetail("refused before, not tried again")
                         .asException();
             }
@@ -233,7 +233,7 @@ final class JschRemoteHost implements RemoteHost {
         Problem problem = Problem.blocking(ProblemCode.COMMAND_TIMEOUT)
                 .withArg("host", access().host())
                 .withArg("command", command.name())
-                .withArg("seconds", Long.toString(timeout.toSeconds()))
+                .withArg("seconds", timeout.toSeconds())
                 .withDetail(channel.preamble());
         return channel.isReady() ? problem : problem.withArg("code", "login");
     }

@@ -63,10 +63,9 @@ public final class OpenSshEnvironment implements LocalSshSettings {
             }
             return new ConfiguredHosts(config.hosts(), config.unsupportedMatches());
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config"))
-                            .withDetail(e.toString()),
-                    e);
+            throw Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config"))
+                    .withDetail(e.toString())
+                    .asException(e);
         }
     }
 

@@ -159,9 +159,9 @@ final class PrivateKeyFile {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(UserPaths.parse(path));
             return permissions.stream().allMatch(OWNER_PERMISSIONS::contains) || isPublicKeyFile(UserPaths.parse(path))
                     ? Optional.empty()
-                    : Optional.of(Problem.warning(
-                            ProblemCode.SSH_KEY_EXPOSED,
-                            Map.of("path", path, "found", PosixFilePermissions.toString(permissions))));
+                    : Optional.of(Problem.warning(ProblemCode.SSH_KEY_EXPOSED)
+                            .withArg("path", path)
+                            .withArg("found", PosixFilePermissions.toString(permissions)));
         } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
             return Optional.empty();
         }

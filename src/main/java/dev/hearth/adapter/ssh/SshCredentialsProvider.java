@@ -45,9 +45,9 @@ final class SshCredentialsProvider {
                         withCertificates(agentIdentities(access.host()), environment.configuredCertificates()), true);
             case SshAccess.Login.Password ignored ->
                 new SshCredentials.Password(findPassword(access)
-                        .orElseThrow(() -> Problem.blocking(
-                                        ProblemCode.SSH_PASSWORD_MISSING,
-                                        Map.of("host", access.host(), "user", access.user()))
+                        .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING)
+                                .withArg("host", access.host())
+                                .withArg("user", access.user())
                                 .asException()));
         };
     }

@@ -144,7 +144,7 @@ final class SshErrorMapper {
         }
         return Problem.blocking(ProblemCode.SSH_NOT_SSH)
                 .withArg("host", access.host())
-                .withArg("port", Integer.toString(access.port()))
+                .withArg("port", access.port())
                 .withArg("found", banner.isEmpty() ? "-" : banner.substring(0, Math.min(80, banner.length())));
     }
 
@@ -159,9 +159,7 @@ final class SshErrorMapper {
         Map<String, String> args = Map.of("host", access.host(), "user", access.user());
         if (credentials instanceof SshCredentials.Keys keys && keys.fromAgent() && tooMany) {
             return Problem.blocking(ProblemCode.SSH_TOO_MANY_KEYS, args)
-                    .withArg(
-                            "keys",
-                            Integer.toString(keys.identities().getIdentities().size()));
+                    .withArg("keys", keys.identities().getIdentities().size());
         }
         return Problem.blocking(ProblemCode.SSH_AUTH_FAILED, args)
                 .withArg("tried", credentials.methods())

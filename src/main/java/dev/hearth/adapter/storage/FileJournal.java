@@ -126,10 +126,10 @@ public final class FileJournal implements Journal, AutoCloseable {
             // Decode leniently, so that a corrupt byte invalidates only its line.
             return readContents(new String(readBytes(file), StandardCharsets.UTF_8), lineFilter);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.JOURNAL_UNREADABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw Problem.blocking(ProblemCode.JOURNAL_UNREADABLE)
+                    .withArg("path", file)
+                    .withDetail(e.toString())
+                    .asException(e);
         }
     }
 
@@ -270,14 +270,13 @@ public final class FileJournal implements Journal, AutoCloseable {
     }
 
     private static ProblemException busy(Path file) {
-        return Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", file.toString()))
-                .asException();
+        return Problem.blocking(ProblemCode.JOURNAL_BUSY).withArg("path", file).asException();
     }
 
     private static ProblemException unwritable(Path file, IOException cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", file.toString()))
-                        .withDetail(cause.toString()),
-                cause);
+        return Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE)
+                .withArg("path", file)
+                .withDetail(cause.toString())
+                .asException(cause);
     }
 }

@@ -12,6 +12,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import dev.hearth.support.FileMover;
 import dev.hearth.support.FileTrees;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public final class FolderClusterStore implements ClusterStore {
         } catch (ProblemException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw unwritable(folder, e);
+            throw FileErrors.unwritable(folder, e);
         }
     }
 
@@ -160,16 +161,15 @@ public final class FolderClusterStore implements ClusterStore {
             AtomicFile.syncDirectory(root);
         } catch (FileSystemException e) {
             save(source, before);
-            throw Files.exists(target) ? nameTaken(draft) : unwritable(target, e);
+            throw Files.exists(target) ? nameTaken(draft) : FileErrors.unwritable(target, e);
         } catch (IOException e) {
-            throw unwritable(target, e);
+            throw FileErrors.unwritable(target, e);
         }
     }
 
     private static ProblemException nameTaken(ClusterDraft draft) {
-        return Problem.blocking(
-                        ProblemCode.STORE_NAME_TAKEN,
-                        Map.of("found", draft.name().strip()))
+        return Problem.blocking(ProblemCode.STORE_NAME_TAKEN)
+                .withArg("found", draft.name().strip())
                 .asException();
     }
 
@@ -205,7 +205,7 @@ public final class FolderClusterStore implements ClusterStore {
             // Delete the recorded versions, so that the next build uses the versions that are current at that time.
             Files.deleteIfExists(built.resolveSibling("releases.yaml"));
         } catch (IOException e) {
-            throw unwritable(built, e);
+            throw FileErrors.unwritable(built, e);
         }
     }
 
@@ -222,7 +222,7 @@ public final class FolderClusterStore implements ClusterStore {
             Files.deleteIfExists(folder.resolve(DRAFT_FILE));
             Files.deleteIfExists(folder);
         } catch (IOException e) {
-            throw unwritable(folder, e);
+            throw FileErrors.unwritable(folder, e);
         }
     }
 
@@ -233,7 +233,7 @@ public final class FolderClusterStore implements ClusterStore {
             AtomicFile.createPrivateDirectories(folder);
             return folder;
         } catch (IOException e) {
-            throw unwritable(folder, e);
+            throw FileErrors.unwritable(folder, e);
         }
     }
 
@@ -250,7 +250,7 @@ public final class FolderClusterStore implements ClusterStore {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw unwritable(root, e);
+            throw FileErrors.unwritable(root, e);
         }
     }
 
@@ -273,9 +273,9 @@ public final class FolderClusterStore implements ClusterStore {
         String schema = PlanFileReader.readSchema(tree);
         if (PlanFileReader.isNewerSchema(schema)) {
             throw recordProblem(Problem.blocking(ProblemCode.STORE_NEWER)
-                    .withArg("path", file.toString())
+                    .withArg("path", file)
                     .withArg("found", schema)
-                    .withArg("required", String.valueOf(PlanFileReader.SCHEMA)));
+                    .withArg("required", PlanFileReader.SCHEMA));
         }
     }
 
@@ -294,13 +294,12 @@ public final class FolderClusterStore implements ClusterStore {
         } catch (NoSuchFileException e) {
             throw missing(file);
         } catch (IOException e) {
-            throw unwritable(file, e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
     private static ProblemException missing(Path file) {
-        return Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", file.toString()))
-                .asException();
+        return Problem.blocking(ProblemCode.STORE_MISSING).withArg("path", file).asException();
     }
 
     /**
@@ -312,7 +311,7 @@ public final class FolderClusterStore implements ClusterStore {
         try {
             FileMover.move(file, backup);
         } catch (IOException e) {
-            throw unwritable(file, e);
+            throw FileErrors.unwritable(file, e);
         }
         return recordProblem(
                 Problem.blocking(ProblemCode.STORE_CORRUPT, Map.of("path", file.toString(), "kept", backup.toString()))
@@ -330,7 +329,7 @@ public final class FolderClusterStore implements ClusterStore {
         try {
             AtomicFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw unwritable(file, e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -360,12 +359,5 @@ public final class FolderClusterStore implements ClusterStore {
         } catch (IOException | DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Optional.empty();
         }
-    }
-
-    private static ProblemException unwritable(Path path, IOException cause) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                        .withDetail(cause.toString()),
-                cause);
     }
 }

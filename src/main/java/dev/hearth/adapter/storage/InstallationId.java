@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -36,10 +34,7 @@ public final class InstallationId {
             AtomicFile.replace(file, (generated + "\n").getBytes(StandardCharsets.UTF_8));
             return generated;
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 

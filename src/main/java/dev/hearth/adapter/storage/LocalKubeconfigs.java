@@ -9,6 +9,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.KubeconfigStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import dev.hearth.support.TextFile;
 import dev.hearth.support.UserPaths;
 import java.io.File;
@@ -76,10 +77,7 @@ public final class LocalKubeconfigs implements KubeconfigStore {
             AtomicFile.replace(path, tree.toYaml().getBytes(StandardCharsets.UTF_8), AtomicFile::restrictToOwner);
             return backup;
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(path, e);
         }
     }
 
@@ -88,7 +86,8 @@ public final class LocalKubeconfigs implements KubeconfigStore {
         try {
             return Secret.of(TextFile.read(path).text());
         } catch (IOException e) {
-            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", path.toString()))
+            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE)
+                    .withArg("file", path)
                     .withDetail(String.valueOf(e.getMessage()))
                     .asException();
         }
@@ -100,10 +99,7 @@ public final class LocalKubeconfigs implements KubeconfigStore {
             try {
                 backup(path);
             } catch (IOException e) {
-                throw new ProblemException(
-                        Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                                .withDetail(e.toString()),
-                        e);
+                throw FileErrors.unwritable(path, e);
             }
             delete(path);
         }

@@ -52,7 +52,7 @@ final class PlanFileSection {
                         key,
                         Problem.blocking(ProblemCode.KEY_UNKNOWN)
                                 .withArg("found", key)
-                                .withArg("allowed", String.join(", ", allowed))
+                                .withArg("allowed", allowed)
                                 .withArg("suggestion", closestMatch(key, allowed)));
             }
         }
@@ -172,8 +172,8 @@ final class PlanFileSection {
 
     private void report(Node node, String key, Problem problem) {
         problems.add(problem.withField(FieldPath.of(pathOf(key).isBlank() ? "''" : pathOf(key)))
-                .withArg("line", String.valueOf(node.getStartMark().getLine() + 1))
-                .withArg("column", String.valueOf(node.getStartMark().getColumn() + 1)));
+                .withArg("line", node.getStartMark().getLine() + 1)
+                .withArg("column", node.getStartMark().getColumn() + 1));
     }
 
     private String pathOf(String key) {

@@ -112,8 +112,8 @@ public final class SecretsFile {
             if (!accounts.isEmpty()) {
                 throw Problem.blocking(ProblemCode.SECRETS_FILE_EXPOSED)
                         .withArg("code", "acl")
-                        .withArg("file", file.toString())
-                        .withArg("found", String.join(", ", accounts))
+                        .withArg("file", file)
+                        .withArg("found", accounts)
                         .withArg("user", System.getProperty("user.name"))
                         .asException();
             }
@@ -123,7 +123,7 @@ public final class SecretsFile {
         boolean exposed = permissions.stream().anyMatch(each -> !each.name().startsWith("OWNER_"));
         if (exposed) {
             throw Problem.blocking(ProblemCode.SECRETS_FILE_EXPOSED)
-                    .withArg("file", file.toString())
+                    .withArg("file", file)
                     .withArg("found", PosixFilePermissions.toString(permissions))
                     .withArg("required", PosixFilePermissions.toString(AtomicFile.OWNER_ONLY))
                     .asException();

@@ -12,6 +12,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshConfig;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -76,10 +77,7 @@ public final class YamlPlanFiles implements PlanFileStore {
         try {
             AtomicFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -132,10 +130,7 @@ public final class YamlPlanFiles implements PlanFileStore {
         } catch (YamlReadException e) {
             throw new ProblemException(unreadable(file.toString(), e), e);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 

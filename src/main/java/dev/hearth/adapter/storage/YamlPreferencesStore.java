@@ -11,6 +11,7 @@ import dev.hearth.port.PreferencesStore;
 import dev.hearth.port.ProxySetting;
 import dev.hearth.port.UserPreferences;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,10 +68,7 @@ public final class YamlPreferencesStore implements PreferencesStore {
         try {
             AtomicFile.replace(file, document.toYaml().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(file, e);
         }
     }
 
@@ -130,7 +128,8 @@ public final class YamlPreferencesStore implements PreferencesStore {
     }
 
     private ProblemException unreadable(String detail) {
-        return Problem.blocking(ProblemCode.PREFERENCES_UNREADABLE, Map.of("path", file.toString()))
+        return Problem.blocking(ProblemCode.PREFERENCES_UNREADABLE)
+                .withArg("path", file)
                 .withDetail(detail)
                 .asException();
     }

@@ -229,8 +229,8 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
         return Problem.blocking(holder.isStale() ? ProblemCode.CLUSTER_LOCK_STALE : ProblemCode.CLUSTER_BUSY)
                 .withArg("host", server.name())
                 .withArg("owner", holder.lock().owner())
-                .withArg("since", holder.lock().acquiredAt().toString())
-                .withArg("seconds", String.valueOf(holder.sinceHeartbeat().toSeconds()))
+                .withArg("since", holder.lock().acquiredAt())
+                .withArg("seconds", holder.sinceHeartbeat().toSeconds())
                 .withArg("path", path);
     }
 
@@ -259,9 +259,8 @@ public final class ClusterLock implements WriteLock, AutoCloseable {
             for (NodeClient shell : shells) {
                 try {
                     if (!shell.renewLock(path, ownLock.get().id()) && !relockIfRebooted(shell)) {
-                        lockProblem = Problem.blocking(
-                                ProblemCode.CLUSTER_TAKEN_OVER,
-                                Map.of("host", shell.host().access().host()));
+                        lockProblem = Problem.blocking(ProblemCode.CLUSTER_TAKEN_OVER)
+                                .withArg("host", shell.host().access().host());
                         bootIdsOfLockedServers.remove(shell);
                     }
                 } catch (ProblemException e) {

@@ -45,9 +45,9 @@ public final class ClusterDraftValidator {
         if (draft.nodes().size() > MAX_NODES) {
             problems.add(
                     FieldPath.of("nodes"),
-                    Problem.blocking(
-                            ProblemCode.TOO_MANY_NODES,
-                            Map.of("found", "" + draft.nodes().size(), "required", "" + MAX_NODES)));
+                    Problem.blocking(ProblemCode.TOO_MANY_NODES)
+                            .withArg("found", "" + draft.nodes().size())
+                            .withArg("required", "" + MAX_NODES));
             return new ValidationResult(null, problems.all());
         }
         Optional<String> name =

@@ -8,7 +8,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.SecretMasker;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -27,9 +26,8 @@ final class DraftProblemCollector {
     void addEmpty(FieldPath field) {
         add(
                 field,
-                Problem.blocking(
-                        ProblemCode.FIELD_EMPTY,
-                        Map.of("field", "@field." + field.path().replaceAll("\\[[0-9]+]", ""))));
+                Problem.blocking(ProblemCode.FIELD_EMPTY)
+                        .withArg("field", "@field." + field.path().replaceAll("\\[[0-9]+]", "")));
     }
 
     /**
@@ -40,9 +38,9 @@ final class DraftProblemCollector {
     void addInvalid(FieldPath field, String found, String formatKey) {
         add(
                 field,
-                Problem.blocking(
-                        ProblemCode.FIELD_INVALID,
-                        Map.of("found", abbreviate(found), "required", "@shape." + formatKey)));
+                Problem.blocking(ProblemCode.FIELD_INVALID)
+                        .withArg("found", abbreviate(found))
+                        .withArg("required", "@shape." + formatKey));
     }
 
     /** Parses a value that may be empty. */

@@ -115,9 +115,9 @@ final class K3sOptionRules {
     }
 
     static Problem refuse(String name, String reason) {
-        return Problem.blocking(
-                ProblemCode.K3S_SETTING_INVALID,
-                Map.of("found", DraftProblemCollector.abbreviate(name), "code", reason));
+        return Problem.blocking(ProblemCode.K3S_SETTING_INVALID)
+                .withArg("found", DraftProblemCollector.abbreviate(name))
+                .withArg("code", reason);
     }
 
     private static Predicate<String> anyOf(String... patterns) {

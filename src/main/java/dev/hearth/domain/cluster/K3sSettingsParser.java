@@ -73,13 +73,13 @@ final class K3sSettingsParser {
             problems.add(
                     FieldPath.of(key),
                     K3sOptionRules.refuse(networks.pods().toString(), "networks-overlap")
-                            .withArg("other", networks.services().toString()));
+                            .withArg("other", networks.services()));
         }
         if (nodes.size() > 1 << (NODE_PREFIX - networks.pods().prefix())) {
             problems.add(
                     FieldPath.of(PODS_KEY),
                     K3sOptionRules.refuse(networks.pods().toString(), "pod-network-small")
-                            .withArg("nodes", String.valueOf(nodes.size())));
+                            .withArg("nodes", nodes.size()));
         }
         if (!nodes.isEmpty() && nodes.stream().allMatch(K3sSettingsParser::repelsPods)) {
             problems.add(

@@ -54,9 +54,9 @@ final class NodeListValidator {
             if (earlier != null) {
                 problems.add(
                         FieldPath.node(node.index(), "name"),
-                        Problem.blocking(
-                                ProblemCode.NODE_NAME_TWICE,
-                                Map.of("found", DraftProblemCollector.abbreviate(name), "other", "" + earlier)));
+                        Problem.blocking(ProblemCode.NODE_NAME_TWICE)
+                                .withArg("found", DraftProblemCollector.abbreviate(name))
+                                .withArg("other", "" + earlier));
             }
             ParsedNode sameEndpoint = node.access()
                     .map(access -> endpoints.putIfAbsent(endpointKey(access), node))
@@ -76,9 +76,9 @@ final class NodeListValidator {
     }
 
     private static Problem duplicateHostProblem(String found, ParsedNode other) {
-        return Problem.blocking(
-                ProblemCode.NODE_HOST_TWICE,
-                Map.of("found", found, "other", other.owner().name()));
+        return Problem.blocking(ProblemCode.NODE_HOST_TWICE)
+                .withArg("found", found)
+                .withArg("other", other.owner().name());
     }
 
     /**

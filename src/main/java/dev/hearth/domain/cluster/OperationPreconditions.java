@@ -22,9 +22,9 @@ public final class OperationPreconditions {
             return checkInPlan(spec, name);
         }
         if (spec.servers().size() > 1 && spec.apiNode().equals(target)) {
-            return Optional.of(Problem.blocking(
-                    ProblemCode.API_AT_NODE,
-                    Map.of("node", name, "address", spec.addresses().vip().toString())));
+            return Optional.of(Problem.blocking(ProblemCode.API_AT_NODE)
+                    .withArg("node", name)
+                    .withArg("address", spec.addresses().vip()));
         }
         Optional<Problem> adoptedProblem = checkNotAdopted(List.of(target.get()));
         if (adoptedProblem.isPresent()) {
@@ -54,9 +54,9 @@ public final class OperationPreconditions {
         return nodes.stream()
                 .filter(NodeSpec::adopted)
                 .findFirst()
-                .map(node -> Problem.blocking(
-                        ProblemCode.ADOPTED_NODE_STAYS,
-                        Map.of("node", node.name(), "found", node.access().host())));
+                .map(node -> Problem.blocking(ProblemCode.ADOPTED_NODE_STAYS)
+                        .withArg("node", node.name())
+                        .withArg("found", node.access().host()));
     }
 
     public static Optional<Problem> checkFailoverTest(ClusterSpec spec) {
@@ -64,12 +64,11 @@ public final class OperationPreconditions {
         if (apiNode.isPresent()) {
             return Optional.of(Problem.blocking(ProblemCode.DRILL_NO_VIP)
                     .withArg("node", apiNode.get().name())
-                    .withArg("address", spec.addresses().vip().toString()));
+                    .withArg("address", spec.addresses().vip()));
         }
         return spec.servers().size() < 2
-                ? Optional.of(Problem.blocking(
-                        ProblemCode.DRILL_ONE_SERVER,
-                        Map.of("servers", String.valueOf(spec.servers().size()))))
+                ? Optional.of(Problem.blocking(ProblemCode.DRILL_ONE_SERVER)
+                        .withArg("servers", spec.servers().size()))
                 : Optional.empty();
     }
 

@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -79,15 +78,15 @@ record ParsedNetwork(
             if (Cidr.parse(input).isEmpty()) {
                 problems.add(
                         field,
-                        Problem.blocking(
-                                ProblemCode.SUBNET_HOST_BITS,
-                                Map.of("found", input.strip(), "suggestion", cidr.toString())));
+                        Problem.blocking(ProblemCode.SUBNET_HOST_BITS)
+                                .withArg("found", input.strip())
+                                .withArg("suggestion", cidr));
             }
             if (cidr.prefix() < 16 || cidr.prefix() > 30) {
-                problems.add(field, Problem.blocking(ProblemCode.SUBNET_SIZE, Map.of("found", cidr.toString())));
+                problems.add(field, Problem.blocking(ProblemCode.SUBNET_SIZE).withArg("found", cidr));
             } else if (PRIVATE_RANGES.stream()
                     .noneMatch(privateRange -> privateRange.range().contains(cidr.range()))) {
-                problems.add(field, Problem.warning(ProblemCode.SUBNET_PUBLIC, Map.of("found", cidr.toString())));
+                problems.add(field, Problem.warning(ProblemCode.SUBNET_PUBLIC).withArg("found", cidr));
             }
         });
         return subnet;

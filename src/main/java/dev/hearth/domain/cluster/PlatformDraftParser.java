@@ -17,7 +17,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -230,9 +229,8 @@ final class PlatformDraftParser {
         if (enabled.orElse(false) && draft.nodes().size() < ReplicaIncrease.MIN_NODES) {
             problems.add(
                     field,
-                    Problem.warning(
-                            ProblemCode.HIGH_AVAILABILITY_NODES,
-                            Map.of("nodes", String.valueOf(draft.nodes().size()))));
+                    Problem.warning(ProblemCode.HIGH_AVAILABILITY_NODES)
+                            .withArg("nodes", draft.nodes().size()));
         }
         return enabled;
     }

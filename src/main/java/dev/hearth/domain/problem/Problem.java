@@ -2,6 +2,8 @@
 package dev.hearth.domain.problem;
 
 import dev.hearth.domain.message.LocalizableMessage;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ public record Problem(
         RetryHint retry) {
 
     public Problem {
-        args = java.util.Collections.unmodifiableMap(new TreeMap<>(args));
+        args = Collections.unmodifiableMap(new TreeMap<>(args));
         messageArgs = Map.copyOf(messageArgs);
     }
 
@@ -54,8 +56,14 @@ public record Problem(
         return new Problem(code, severity, newField, args, messageArgs, detail, retry);
     }
 
-    public Problem withArg(String name, String value) {
+    /** Adds the value's string form, such as a path, an address or a number, as an untranslated argument. */
+    public Problem withArg(String name, Object value) {
         return withArg(name, LocalizableMessage.verbatim(value));
+    }
+
+    /** Adds a comma-separated list as an untranslated argument. */
+    public Problem withArg(String name, Collection<String> items) {
+        return withArg(name, String.join(", ", items));
     }
 
     public Problem withArg(String name, LocalizableMessage value) {
@@ -98,5 +106,9 @@ public record Problem(
 
     public ProblemException asException() {
         return new ProblemException(this);
+    }
+
+    public ProblemException asException(@Nullable Throwable cause) {
+        return new ProblemException(this, cause);
     }
 }

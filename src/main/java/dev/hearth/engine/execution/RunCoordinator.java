@@ -234,9 +234,7 @@ final class RunCoordinator implements RunHandle, Runnable {
                     id(ordinal),
                     Problem.blocking(ProblemCode.STEP_STUCK)
                             .withArg("step", id(ordinal).value())
-                            .withArg(
-                                    "seconds",
-                                    String.valueOf(limits.gracePeriod().toSeconds()))));
+                            .withArg("seconds", limits.gracePeriod().toSeconds())));
         }
     }
 

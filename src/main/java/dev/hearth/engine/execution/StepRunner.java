@@ -20,7 +20,6 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunLimits;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,9 +91,9 @@ final class StepRunner {
             LOG.error("{} threw", info.id(), thrown);
         }
         String message = thrown.getClass().getName() + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
-        return Problem.blocking(
-                        ProblemCode.UNEXPECTED,
-                        Map.of("step", info.id().value(), "code", StackTraceFingerprint.of(thrown)))
+        return Problem.blocking(ProblemCode.UNEXPECTED)
+                .withArg("step", info.id().value())
+                .withArg("code", StackTraceFingerprint.of(thrown))
                 .withDetail(message.length() > MAX_DETAIL_LENGTH ? message.substring(0, MAX_DETAIL_LENGTH) : message);
     }
 

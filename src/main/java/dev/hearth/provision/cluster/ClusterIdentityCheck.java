@@ -55,8 +55,8 @@ public final class ClusterIdentityCheck {
                         ? outlierProblem(spec, node, cas)
                         : Problem.blocking(ProblemCode.CLUSTER_IS_ANOTHER)
                                 .withArg("node", node.name())
-                                .withArg("host", node.address().toString())
-                                .withArg("path", ports.kubeconfig().toString()));
+                                .withArg("host", node.address())
+                                .withArg("path", ports.kubeconfig()));
     }
 
     /**
@@ -81,7 +81,7 @@ public final class ClusterIdentityCheck {
                         .isPresent())
                 .findFirst();
         return majorityCa.isEmpty()
-                ? Optional.of(Problem.blocking(ProblemCode.SERVERS_DIVIDED, Map.of("found", cas.toString())))
+                ? Optional.of(Problem.blocking(ProblemCode.SERVERS_DIVIDED).withArg("found", cas))
                 : outlier.map(server -> outlierProblem(spec, server, cas));
     }
 
@@ -91,8 +91,9 @@ public final class ClusterIdentityCheck {
      */
     private static Problem outlierProblem(ClusterSpec spec, NodeSpec node, ClusterCaComparison cas) {
         return Problem.blocking(
-                node.equals(spec.firstServer()) ? ProblemCode.SERVER_BEGAN_ANEW : ProblemCode.NODE_FOREIGN_K3S,
-                Map.of("node", node.name(), "found", cas.toString()));
+                        node.equals(spec.firstServer()) ? ProblemCode.SERVER_BEGAN_ANEW : ProblemCode.NODE_FOREIGN_K3S)
+                .withArg("node", node.name())
+                .withArg("found", cas);
     }
 
     /**

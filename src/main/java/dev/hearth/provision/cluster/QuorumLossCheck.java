@@ -59,10 +59,10 @@ public final class QuorumLossCheck {
         return up == 0 || quorum.remainingFaultTolerance(up) >= 0
                 ? Optional.empty()
                 : Optional.of(Problem.blocking(ProblemCode.QUORUM_LOST)
-                        .withArg("nodes", String.join(", ", missing))
-                        .withArg("up", String.valueOf(up))
-                        .withArg("servers", String.valueOf(servers.size()))
-                        .withArg("majority", String.valueOf(quorum.majority()))
+                        .withArg("nodes", missing)
+                        .withArg("up", up)
+                        .withArg("servers", servers.size())
+                        .withArg("majority", quorum.majority())
                         .withRetry(RetryHint.SOON));
     }
 

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Checks whether a copy of a recovery kit could restore this cluster. Read-only. */
@@ -45,12 +44,13 @@ record CheckRecoveryKitStep(Path file, SecretRef passphrase, ClusterSpec spec, S
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         OpenedRecoveryKit kit = OpenedRecoveryKit.open(file, passphrase, storage)
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", file.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING)
+                        .withArg("path", file)
                         .asException());
         List<SealingKey> kitKeys = kit.sealingKeys();
         if (!kit.belongsTo(context.require(OutputKeys.TOKEN))) {
             return new ProbeResult.Impossible(
-                    Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", file.toString())));
+                    Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER).withArg("path", file));
         }
         return ApiFailover.call(spec, ports, context, api -> compare(kit, kitKeys, api, context));
     }
@@ -86,7 +86,8 @@ record CheckRecoveryKitStep(Path file, SecretRef passphrase, ClusterSpec spec, S
         return stale.isEmpty()
                 ? ProbeResult.satisfied(LocalizableMessage.list(
                         MessageKey.KIT_KEYS_VERIFIED.of(covered), MessageKey.KIT_TOKEN_VERIFIED.of()))
-                : new ProbeResult.Impossible(Problem.blocking(ProblemCode.KIT_STALE, Map.of("path", file.toString()))
+                : new ProbeResult.Impossible(Problem.blocking(ProblemCode.KIT_STALE)
+                        .withArg("path", file)
                         .withArg("found", LocalizableMessage.list(stale)));
     }
 

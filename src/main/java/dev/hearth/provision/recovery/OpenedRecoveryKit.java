@@ -135,7 +135,8 @@ public final class OpenedRecoveryKit {
             return objects;
         } catch (RuntimeException e) {
             // Omit the cause, because a parser error quotes its input, which is secret.
-            throw Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString()))
+            throw Problem.blocking(ProblemCode.KIT_DAMAGED)
+                    .withArg("path", file)
                     .withDetail(name)
                     .asException();
         }

@@ -125,10 +125,10 @@ final class RecoveryKitContents {
         try {
             return Files.isRegularFile(plan) ? Optional.of(Secret.of(Files.readAllBytes(plan))) : Optional.empty();
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", folder.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw Problem.blocking(ProblemCode.STORE_MISSING)
+                    .withArg("path", folder)
+                    .withDetail(e.toString())
+                    .asException(e);
         }
     }
 

@@ -9,7 +9,6 @@ import dev.hearth.provision.sealedsecrets.manifest.SealedSecretsManifests;
 import dev.hearth.sealing.SealingKey;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Parses sealing keys from the Secrets of a cluster or a recovery kit. */
 public final class SealingKeyParser {
@@ -26,12 +25,10 @@ public final class SealingKeyParser {
             try {
                 keys.add(SealedSecretsManifests.key(secret));
             } catch (IllegalArgumentException e) {
-                throw new ProblemException(
-                        Problem.blocking(
-                                        ProblemCode.SEALING_KEY_UNREADABLE,
-                                        Map.of("object", secret.ref().toString()))
-                                .withDetail(String.valueOf(e.getMessage())),
-                        e);
+                throw Problem.blocking(ProblemCode.SEALING_KEY_UNREADABLE)
+                        .withArg("object", secret.ref())
+                        .withDetail(String.valueOf(e.getMessage()))
+                        .asException(e);
             }
         }
         return keys;

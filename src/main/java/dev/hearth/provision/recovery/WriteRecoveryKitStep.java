@@ -27,6 +27,7 @@ import dev.hearth.sealing.SealingCertificate;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.sealing.SealingScope;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -205,12 +206,7 @@ record WriteRecoveryKitStep(
             AtomicFile.replace(
                     markerFile(), recovery.file().getBytes(StandardCharsets.UTF_8), AtomicFile::restrictToOwner);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(
-                                    ProblemCode.STORE_UNWRITABLE,
-                                    Map.of("path", markerFile().toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(markerFile(), e);
         }
     }
 

@@ -89,9 +89,9 @@ public final class SimulatedObjectStore {
                 && !lastApplied.containsKey(ref)
                 && NestedMaps.conflict(YamlDocuments.mutableContent(existing), YamlDocuments.mutableContent(manifest));
         if (differs) {
-            throw Problem.blocking(
-                            ProblemCode.API_CONFLICT,
-                            Map.of("object", ref.toString(), "owner", otherManagers.getOrDefault(ref, "unknown")))
+            throw Problem.blocking(ProblemCode.API_CONFLICT)
+                    .withArg("object", ref)
+                    .withArg("owner", otherManagers.getOrDefault(ref, "unknown"))
                     .withRetry(RetryHint.AFTER_FIX)
                     .asException();
         }

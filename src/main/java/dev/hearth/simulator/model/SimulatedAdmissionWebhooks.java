@@ -48,9 +48,9 @@ public final class SimulatedAdmissionWebhooks {
     }
 
     private static ProblemException webhookUnreachable(ObjectRef ref, SimulatedNode server, String detail) {
-        return Problem.blocking(
-                        ProblemCode.WEBHOOK_SILENT,
-                        Map.of("address", server.address().toString(), "object", ref.toString()))
+        return Problem.blocking(ProblemCode.WEBHOOK_SILENT)
+                .withArg("address", server.address())
+                .withArg("object", ref)
                 .withDetail(detail)
                 .withRetry(RetryHint.SOON)
                 .asException();

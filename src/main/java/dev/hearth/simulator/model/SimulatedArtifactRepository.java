@@ -16,6 +16,7 @@ import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.TransferListener;
 import dev.hearth.simulator.data.SimulatedManifests;
 import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -191,10 +192,7 @@ public final class SimulatedArtifactRepository implements ArtifactRepository {
             Files.createDirectories(folder);
             Files.write(file, content);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(file, e);
         }
         CachedFile stored = new CachedFile(file, Sha256.hexOf(content), size, provenance(download));
         fetched.put(file, stored);

@@ -9,7 +9,6 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.metallb.manifest.MetalLbManifests;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Simulates the MetalLB webhook that rejects overlapping address pools. */
@@ -26,9 +25,9 @@ final class SimulatedMetalLbWebhook {
                 .filter(each -> !each.ref().equals(object.ref()) && overlaps(each, object))
                 .findFirst();
         if (other.isPresent()) {
-            throw Problem.blocking(
-                            ProblemCode.API_REJECTED,
-                            Map.of("address", "practice", "object", object.ref().toString()))
+            throw Problem.blocking(ProblemCode.API_REJECTED)
+                    .withArg("address", "practice")
+                    .withArg("object", object.ref())
                     .withDetail(
                             "admission webhook \"ipaddresspoolvalidationwebhook.metallb.io\" denied the request: CIDR overlaps with pool "
                                     + other.get().ref().name())

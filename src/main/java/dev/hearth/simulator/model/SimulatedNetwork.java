@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.LocalNetwork;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -62,9 +61,9 @@ public final class SimulatedNetwork implements LocalNetwork {
                         now -> world.resolveMac(address, now).isPresent());
         world.sleep(response.isPresent() || refused ? ROUND_TRIP : timeout);
         if (world.<Boolean, RuntimeException>withLock(now -> world.hasConflictingDevice(address))) {
-            throw Problem.blocking(
-                            ProblemCode.API_NOT_KUBERNETES,
-                            Map.of("address", address.toString(), "found", "HTTP 200 text/html"))
+            throw Problem.blocking(ProblemCode.API_NOT_KUBERNETES)
+                    .withArg("address", address)
+                    .withArg("found", "HTTP 200 text/html")
                     .asException();
         }
         return response;

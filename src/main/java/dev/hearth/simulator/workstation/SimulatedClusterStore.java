@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.support.FileErrors;
 import dev.hearth.support.FileTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -141,12 +142,7 @@ public final class SimulatedClusterStore implements ClusterStore {
         try {
             FileTrees.delete(folderPath(name));
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(
-                                    ProblemCode.STORE_UNWRITABLE,
-                                    Map.of("path", folderPath(name).toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(folderPath(name), e);
         }
         markRemoved(name);
         drafts.remove(name.strip());
@@ -158,10 +154,7 @@ public final class SimulatedClusterStore implements ClusterStore {
         try {
             return Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", folder.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(folder, e);
         }
     }
 

@@ -57,7 +57,8 @@ public final class SimulatedKubeconfigs implements KubeconfigStore {
     public synchronized Secret load(Path file) throws ProblemException {
         return Optional.ofNullable(files.get(file))
                 .flatMap(names -> names.values().stream().findFirst())
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE)
+                        .withArg("file", file)
                         .asException());
     }
 }

@@ -51,7 +51,8 @@ public final class SimulatedRecoveryKits implements RecoveryKitStore {
             throws ProblemException, InterruptedException {
         world.sleep(KEY_DERIVATION_TIME);
         if (world.<Boolean, ProblemException>withLock(now -> world.hasFault(SimulatedFault.KIT_UNWRITABLE))) {
-            throw Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
+            throw Problem.blocking(ProblemCode.KIT_UNWRITABLE)
+                    .withArg("path", file)
                     .withDetail("No space left on device")
                     .asException();
         }
@@ -70,8 +71,7 @@ public final class SimulatedRecoveryKits implements RecoveryKitStore {
                 find(file)
                         .filter(_ -> !expandHome(file).equals(expandHome(target)))
                         .orElseThrow(
-                                Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", target.toString()))
-                                        ::asException));
+                                Problem.blocking(ProblemCode.KIT_UNWRITABLE).withArg("path", target)::asException));
     }
 
     @Override
@@ -79,7 +79,8 @@ public final class SimulatedRecoveryKits implements RecoveryKitStore {
         world.sleep(KEY_DERIVATION_TIME);
         Optional<StoredKit> stored = find(file);
         if (stored.filter(kit -> !kit.passphrase().equals(passphrase)).isPresent()) {
-            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString()))
+            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG)
+                    .withArg("path", file)
                     .asException();
         }
         return stored.map(StoredKit::content);

@@ -126,9 +126,9 @@ public final class DraftModel {
         boolean changed = storeSync.sync(true) || !prepared.get().equals(Optional.of(plan));
         // A node removal is exempt, because it changes the stored plan itself and may be resumed afterwards.
         if (changed && plan.operation() != OperationType.REMOVAL) {
-            throw Problem.blocking(
-                            ProblemCode.STORE_CHANGED,
-                            Map.of("found", plan.spec().name(), "code", "old"))
+            throw Problem.blocking(ProblemCode.STORE_CHANGED)
+                    .withArg("found", plan.spec().name())
+                    .withArg("code", "old")
                     .asException();
         }
     }

@@ -189,9 +189,9 @@ public final class KeychainSync {
                     } catch (ProblemException e) {
                         continuation = () -> updateState(state -> state.withProblem(Optional.of(e.problem())));
                     } catch (RuntimeException e) {
-                        Problem problem = Problem.warning(
-                                        ProblemCode.UNEXPECTED,
-                                        Map.of("step", "keychain", "code", StackTraceFingerprint.of(e)))
+                        Problem problem = Problem.warning(ProblemCode.UNEXPECTED)
+                                .withArg("step", "keychain")
+                                .withArg("code", StackTraceFingerprint.of(e))
                                 .withDetail(secrets.mask(e.toString()));
                         continuation = () -> updateState(state -> state.withProblem(Optional.of(problem)));
                     } catch (InterruptedException e) {

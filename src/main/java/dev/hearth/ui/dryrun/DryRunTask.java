@@ -12,7 +12,6 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.ui.fx.BatchingQueue;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -98,13 +97,9 @@ public final class DryRunTask {
             fail(
                     ownGeneration,
                     listener,
-                    Problem.blocking(
-                            ProblemCode.HEARTH_FAULT,
-                            Map.of(
-                                    "fault",
-                                    StackTraceFingerprint.of(e),
-                                    "found",
-                                    e.getClass().getSimpleName())));
+                    Problem.blocking(ProblemCode.HEARTH_FAULT)
+                            .withArg("fault", StackTraceFingerprint.of(e))
+                            .withArg("found", e.getClass().getSimpleName()));
             throw e;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

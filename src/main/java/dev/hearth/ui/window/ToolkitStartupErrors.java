@@ -21,10 +21,9 @@ final class ToolkitStartupErrors {
             String display = Optional.ofNullable(System.getenv("DISPLAY"))
                     .filter(name -> !name.isBlank())
                     .orElse("-");
-            return new ProblemException(
-                    Problem.blocking(ProblemCode.NO_DISPLAY, Map.of("display", display))
-                            .withDetail(message),
-                    thrown);
+            return Problem.blocking(ProblemCode.NO_DISPLAY, Map.of("display", display))
+                    .withDetail(message)
+                    .asException(thrown);
         } else if (rootCause(thrown) instanceof UnsatisfiedLinkError) {
             return new ProblemException(Problem.blocking(ProblemCode.NO_TOOLKIT, Map.of("found", message)), thrown);
         } else if (thrown instanceof RuntimeException runtime) {

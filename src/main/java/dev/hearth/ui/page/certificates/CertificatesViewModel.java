@@ -222,13 +222,12 @@ public final class CertificatesViewModel implements PageModel {
                 && provider.get() != DnsProviderOption.PRIVATE_CA
                 && credentials.find().isEmpty();
         return missing
-                ? List.of(Problem.blocking(
-                                ProblemCode.DNS_CREDENTIAL_MISSING,
-                                Map.of(
-                                        "provider",
-                                        context.texts()
-                                                .get("input.certificates.provider."
-                                                        + provider.get().id())))
+                ? List.of(Problem.blocking(ProblemCode.DNS_CREDENTIAL_MISSING)
+                        .withArg(
+                                "provider",
+                                context.texts()
+                                        .get("input.certificates.provider."
+                                                + provider.get().id()))
                         .withField(FieldPath.of(CREDENTIAL)))
                 : List.of();
     }

@@ -184,15 +184,10 @@ public final class GitConnectionTestViewModel {
         try {
             SshHostKey presented = remoteHosts.fetchHostKey(host);
             if (presented.trust() == SshHostKey.Trust.CHANGED) {
-                problem = Optional.of(Problem.blocking(
-                        ProblemCode.GIT_HOST_KEY_CHANGED,
-                        Map.of(
-                                "host",
-                                host.host(),
-                                "found",
-                                presented.fingerprint(),
-                                "pinned",
-                                String.join(", ", presented.pinned()))));
+                problem = Optional.of(Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED)
+                        .withArg("host", host.host())
+                        .withArg("found", presented.fingerprint())
+                        .withArg("pinned", presented.pinned()));
             }
         } catch (ProblemException e) {
             problem = Optional.of(e.problem());

@@ -402,13 +402,9 @@ public final class GitViewModel implements PageModel {
                 && RepositoryKind.of(git()) == RepositoryKind.HTTPS
                 && secretStore.find(SecretRef.gitToken()).isEmpty();
         return missing
-                ? List.of(Problem.blocking(
-                                ProblemCode.GIT_TOKEN_MISSING,
-                                Map.of(
-                                        "url",
-                                        git().location(),
-                                        "user",
-                                        git().user().isBlank() ? "git" : git().user()))
+                ? List.of(Problem.blocking(ProblemCode.GIT_TOKEN_MISSING)
+                        .withArg("url", git().location())
+                        .withArg("user", git().user().isBlank() ? "git" : git().user())
                         .withField(FieldPath.of(TOKEN)))
                 : List.of();
     }

@@ -337,9 +337,8 @@ public final class NetworkScanViewModel {
 
     private static Problem problem(AddressesInUse usage) {
         boolean vip = usage.owner().equals(AddressOwner.VIP);
-        return Problem.blocking(
-                        vip ? ProblemCode.PREFLIGHT_VIP_TAKEN : ProblemCode.PREFLIGHT_POOL_TAKEN,
-                        Map.of("found", usage.describeForeignDevices()))
+        return Problem.blocking(vip ? ProblemCode.PREFLIGHT_VIP_TAKEN : ProblemCode.PREFLIGHT_POOL_TAKEN)
+                .withArg("found", usage.describeForeignDevices())
                 .withField(FieldPath.of(FIELD_BY_OWNER.getOrDefault(usage.owner(), "network.pool")));
     }
 }

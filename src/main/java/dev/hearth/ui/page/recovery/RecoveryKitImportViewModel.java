@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -99,10 +98,12 @@ public final class RecoveryKitImportViewModel implements ImportMethodViewModel {
     private KitContents readKit(Path path, Secret secret) throws ProblemException, InterruptedException {
         RecoveryKitStore.Contents kit = recoveryKits
                 .open(path, secret)
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_FILE_MISSING, Map.of("path", path.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_FILE_MISSING)
+                        .withArg("path", path)
                         .asException());
         Secret plan = Optional.ofNullable(kit.files().get(RecoveryKitStore.PLAN_FILE))
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_WITHOUT_PLAN, Map.of("path", path.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_WITHOUT_PLAN)
+                        .withArg("path", path)
                         .asException());
         PlanFileStore.ReadResult read = planFiles.parse(plan.revealText(), path + ": " + RecoveryKitStore.PLAN_FILE);
         ClusterDraft draft = withLocalKitPath(read.draft(), path);

@@ -305,11 +305,8 @@ public final class RecoveryViewModel implements PageModel {
                     .problem()
                     .ifPresent(value -> found.add(attachToField(value, "recovery.restore", RESTORE_PASSPHRASE)));
             if (restoreState.phase() == ExistingKitCheck.Phase.ABSENT && !clusterExists) {
-                found.add(Problem.blocking(
-                                ProblemCode.KIT_MISSING,
-                                Map.of(
-                                        "path",
-                                        restoreState.request().get().file().toString()))
+                found.add(Problem.blocking(ProblemCode.KIT_MISSING)
+                        .withArg("path", restoreState.request().get().file())
                         .withField(FieldPath.of("recovery.restore")));
             }
         }
@@ -361,9 +358,8 @@ public final class RecoveryViewModel implements PageModel {
                             ? emptyFieldProblem(PASSPHRASE).withArg("code", "unsaved")
                             : emptyFieldProblem(PASSPHRASE));
         } else if (!text.isEmpty() && !strength.get().isSufficient()) {
-            found.add(Problem.warning(
-                            ProblemCode.PASSPHRASE_WEAK,
-                            Map.of("found", "@strength." + strength.get().id()))
+            found.add(Problem.warning(ProblemCode.PASSPHRASE_WEAK)
+                    .withArg("found", "@strength." + strength.get().id())
                     .withField(FieldPath.of(PASSPHRASE)));
         }
         findPassphraseMismatch().ifPresent(found::add);

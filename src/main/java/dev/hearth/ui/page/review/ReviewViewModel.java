@@ -393,7 +393,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 .filter(node -> !rebootConsents.get().contains(node))
                 .toList();
         if (!unconfirmed.isEmpty()) {
-            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED, Map.of("nodes", String.join(", ", unconfirmed)))
+            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED)
+                    .withArg("nodes", unconfirmed)
                     .withField(RESTARTS));
         }
         problems.set(found.stream()

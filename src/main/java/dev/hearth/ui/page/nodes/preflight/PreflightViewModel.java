@@ -247,7 +247,7 @@ public final class PreflightViewModel {
         }
         int count = problems().size();
         return Optional.of(
-                count == 0 ? unchecked : unchecked.withArg("code", "found").withArg("count", String.valueOf(count)));
+                count == 0 ? unchecked : unchecked.withArg("code", "found").withArg("count", count));
     }
 
     private PreflightDecisions decisions() {
