@@ -6,9 +6,10 @@
 #   debian13-rust   Debian 13 with sudo-rs and the Rust coreutils first in PATH, as Ubuntu has since 25.10.
 #   dropbear        Debian 12 with Dropbear instead of OpenSSH and without D-Bus, like DietPi. Also has tcsh, zsh and fish.
 #   two-nics        Debian 12 with its IP address on enp1s0 and its default route on enp2s0. Also has fish.
+#   vm              Debian 13 with its own kernel: cgroup v2, AppArmor, ufw, systemd-resolved and a real reboot. See vm.sh.
 
 DEFAULT_KIND=debian12
-KINDS=(debian12 debian13 debian13-rust dropbear two-nics)
+KINDS=(debian12 debian13 debian13-rust dropbear two-nics vm)
 
 image_of() { if [ "$1" = "$DEFAULT_KIND" ]; then echo "$STATE/base"; else echo "$STATE/base-$1"; fi; }
 
@@ -67,6 +68,11 @@ populate_image() {
       ;;
     dropbear) derive_image "$image" debian12 dropbear tcsh zsh fish openssh-server- openssh-sftp-server- dbus- ;;
     two-nics) derive_image "$image" debian12 fish ;;
+    vm)
+      derive_image "$image" debian13 "${VM_PACKAGES[@]}"
+      # systemd-resolved leaves a link that dangles outside the running node.
+      rm -f "$image/etc/resolv.conf"
+      ;;
   esac
   install -m 755 "$HERE/node/lab-node-init" "$image/usr/sbin/"
   install -m 644 "$HERE/node/lab-node-init.service" "$image/etc/systemd/system/"

@@ -49,7 +49,7 @@ class BuildTimeLabTest {
         for (String order : new String[] {"keep", "overlap"}) {
             HearthCli hearth = FullPlatformFixture.prepare(folder(order), SERVERS);
             FullPlatformFixture.writePrivateCaPlan(hearth, SERVERS);
-            hearth.plan().setOrder(order);
+            hearth.plan().setAdvanced("order", order);
             report("private CA, order: " + order, hearth.run("apply").assertSuccess(), baseline);
             hearth.run("status").assertHealthy();
         }

@@ -31,7 +31,7 @@ final class Lab {
      * A timeout that only detects hangs. It is far longer than any operation takes, because no lab test asserts on
      * speed.
      */
-    static final Duration TIMEOUT = Duration.ofMinutes(20);
+    static final Duration TIMEOUT = Duration.ofMinutes(Integer.getInteger("hearth.lab.minutes", 20));
 
     private Lab() {}
 

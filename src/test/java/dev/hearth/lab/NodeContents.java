@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -25,6 +27,13 @@ final class NodeContents {
             """;
 
     private NodeContents() {}
+
+    /** Asserts that the node has nothing that it did not have {@code before}. */
+    static void assertNothingAdded(String node, Set<String> before) {
+        Set<String> leftovers = of(node);
+        leftovers.removeAll(before);
+        assertEquals(Set.of(), leftovers, node);
+    }
 
     static Set<String> of(String node) {
         return Lab.ssh(node, LIST_NODE_CONTENTS).lines().collect(Collectors.toCollection(TreeSet::new));

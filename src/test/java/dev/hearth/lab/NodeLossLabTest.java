@@ -32,7 +32,7 @@ class NodeLossLabTest {
     @DisabledIfSystemProperty(named = CLUSTER_FOLDER, matches = ".+")
     void clusterBuiltWithOverlapSurvivesLossOfAnyNode() throws Exception {
         HearthCli hearth = FullPlatformFixture.prepare(directory, 3);
-        hearth.plan().setOrder("overlap");
+        hearth.plan().setAdvanced("order", "overlap");
         applyAndMeasure("overlap", hearth);
     }
 

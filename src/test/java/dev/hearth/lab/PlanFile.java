@@ -42,14 +42,12 @@ final class PlanFile {
         vipOctet = octet;
     }
 
-    /** Sets {@code advanced.order} in the plan that was written last. */
-    void setOrder(String order) throws IOException {
+    /** Sets a key under {@code advanced} in the plan that was written last. */
+    void setAdvanced(String key, String value) throws IOException {
         String plan = Files.readString(path);
+        String entry = "advanced: {" + key + ": " + value;
         Files.writeString(
-                path,
-                Lab.isOffline()
-                        ? plan.replace("advanced: {", "advanced: {order: " + order + ", ")
-                        : plan + "advanced: {order: " + order + "}\n");
+                path, plan.contains("advanced: {") ? plan.replace("advanced: {", entry + ", ") : plan + entry + "}\n");
     }
 
     /** Writes a plan for k3s and kube-vip only. */
