@@ -708,8 +708,8 @@
       <id>desk</id>
       <properties>
         <test.groups>desk</test.groups>
-        <!-- DashboardLabTest needs empty nodes, as WindowLabTest does, so it runs on its own. -->
-        <test.excluded.groups>dashboard</test.excluded.groups>
+        <!-- The suites that drive the window reset the nodes, so each runs on its own. -->
+        <test.excluded.groups>window-suite</test.excluded.groups>
         <test.forks>1</test.forks>
       </properties>
     </profile>

@@ -13,15 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Downloads a snapshot, wipes all nodes and restores the cluster on a new workstation. To test a cluster that another
- * suite has built instead of building one, pass its folder with {@code -Dhearth.home=FOLDER}.
- */
+/** Downloads a snapshot, wipes all nodes, restores the cluster on a new workstation, and uninstalls it. */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
 class BackupLabTest {
@@ -31,8 +29,8 @@ class BackupLabTest {
     Path directory;
 
     @Test
-    void restoresConfigMapAndSealedSecretOntoWipedNodes() throws IOException {
-        HearthCli original = FullPlatformFixture.openOrBuild(directory, 3);
+    void restoresOntoWipedNodesAndUninstallsWithoutLeftovers() throws IOException {
+        HearthCli original = SharedCluster.PLATFORM.open();
         original.kubectl().run("create", "configmap", "canary", "--from-literal=value=" + VALUE);
         createSealedSecret(original.kubectl());
         Path file = directory.resolve("home-etcd-snapshot.age");
@@ -44,6 +42,7 @@ class BackupLabTest {
         assertEquals(List.of("restore-machines-in-use"), refused.failureCodes(), refused.output());
 
         Lab.resetNodes(3);
+        Set<String> emptyNodeContents = NodeContents.of("node1");
         HearthCli hearth = HearthCli.in(Files.createDirectory(directory.resolve("new-workstation")));
         hearth.addSecret("recovery/passphrase", FullPlatformFixture.PASSPHRASE);
         hearth.run("snapshot restore", restore).assertSuccess().report("restore onto wiped nodes");
@@ -60,6 +59,12 @@ class BackupLabTest {
         kubectl.run("delete", "secret", "canary");
         awaitUnsealed(kubectl);
         FullPlatformFixture.assertWorking(hearth);
+
+        hearth.run("uninstall", "--confirm", "home").assertSuccess().report("uninstall three nodes");
+        for (String node : List.of("node1", "node2", "node3")) {
+            NodeContents.assertNothingAdded(node, emptyNodeContents);
+        }
+        assertEquals(List.of(), hearth.run("uninstall", "--confirm", "home").changedSteps());
     }
 
     private void createSealedSecret(Kubectl kubectl) throws IOException {

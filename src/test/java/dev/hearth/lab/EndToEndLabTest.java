@@ -4,19 +4,17 @@ package dev.hearth.lab;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The scenario that CI runs: build every component on two servers, add a third server, and apply again. */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
 class EndToEndLabTest {
     @Test
-    void buildsPlatformThenAddsNodeThenFindsNothingToChange(@TempDir Path directory) throws IOException {
-        HearthCli hearth = FullPlatformFixture.prepare(directory, 2);
+    void buildsPlatformThenAddsNodeThenFindsNothingToChange() throws IOException {
+        HearthCli hearth = SharedCluster.PLATFORM.prepare(2);
 
         CommandResult build = hearth.run("apply").assertSuccess();
         build.report("build all components on two servers");
@@ -32,5 +30,6 @@ class EndToEndLabTest {
         hearth.kubectl().awaitPodsReady();
         hearth.run("status").assertHealthy();
         FullPlatformFixture.assertWorking(hearth);
+        SharedCluster.PLATFORM.share();
     }
 }

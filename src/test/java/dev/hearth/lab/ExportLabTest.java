@@ -23,9 +23,7 @@ class ExportLabTest {
 
     @Test
     void applyChangesNoNodeAfterExportedScriptHasRun(@TempDir Path directory) throws IOException {
-        Lab.resetNodes(3);
-        HearthCli hearth = HearthCli.in(directory);
-        hearth.plan().writeControlPlane(3);
+        HearthCli hearth = SharedCluster.CONTROL_PLANE.prepare(3);
         // The dry run pins the host keys, which the export embeds in the script.
         hearth.run("plan").assertExitCode(2);
         Path script = directory.resolve("home.sh");
@@ -42,6 +40,7 @@ class ExportLabTest {
 
         runScript(script, SUDO_PASSWORDS).assertSuccess();
         hearth.run("apply").assertNoChanges();
+        SharedCluster.CONTROL_PLANE.share();
     }
 
     private static CommandResult runScript(Path script, String input) throws IOException {

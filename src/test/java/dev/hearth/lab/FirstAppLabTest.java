@@ -17,9 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Deploys the example app with the real Argo CD, Sealed Secrets and Traefik, seals secrets for the real controller, and
  * removes the app again.
- *
- * <p>With {@code -Dhearth.home=DIR}, it uses the running cluster whose {@code home.hearth.yaml}, {@code secrets.yaml},
- * {@code config} and {@code data} are in that directory. Otherwise it resets the lab and builds one server.
  */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
@@ -29,7 +26,7 @@ class FirstAppLabTest {
     @Test
     void deploysExampleAppSealsSecretsAndRemovesApp(@TempDir Path directory) throws IOException {
         Lab.requireOffline("its Git host");
-        HearthCli hearth = FullPlatformFixture.openOrBuild(directory, 1);
+        HearthCli hearth = SharedCluster.PLATFORM.open();
         Kubectl kubectl = hearth.kubectl();
 
         hearth.run("example-app").assertSuccess().report("deploy the example app");

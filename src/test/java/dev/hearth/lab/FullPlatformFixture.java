@@ -32,23 +32,12 @@ final class FullPlatformFixture {
         HearthCli hearth = HearthCli.in(directory);
         hearth.addSecret("recovery/passphrase", PASSPHRASE);
         if (Lab.isOffline()) {
-            SimulatedInternet.resetGitRepository();
+            SimulatedInternet.reset();
             hearth.addSecret(
                     "dns/credential",
                     SimulatedInternet.route53User().get("secret_access_key").asText());
         }
         writePlan(hearth, servers);
-        return hearth;
-    }
-
-    /** Returns the running cluster that {@code -Dhearth.home=DIR} names, or else resets the lab and builds one. */
-    static HearthCli openOrBuild(Path directory, int servers) throws IOException {
-        String home = System.getProperty("hearth.home");
-        if (home != null) {
-            return HearthCli.reopen(Path.of(home).toAbsolutePath());
-        }
-        HearthCli hearth = prepare(directory, servers);
-        hearth.run("apply").assertSuccess();
         return hearth;
     }
 

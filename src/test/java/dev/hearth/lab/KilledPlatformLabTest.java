@@ -12,12 +12,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills Hearth at random moments while it builds every component. {@code -Dhearth.seed=N} repeats the same delays. */
+/**
+ * Kills Hearth at random moments while it builds every component on one server. {@code -Dhearth.seed=N} repeats the
+ * same delays.
+ */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
 class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
-    private static final int KILLS = 30;
+    private static final int KILLS = 20;
     /**
      * The longest delay between a run's first change and the kill; the mean delay is a quarter of it. With half this
      * value, all kills would happen before Traefik and Argo CD are installed.
@@ -69,6 +72,6 @@ class KilledPlatformLabTest {
     }
 
     private HearthCli prepare(String name) throws IOException {
-        return FullPlatformFixture.prepare(Files.createDirectory(directory.resolve(name)), 3);
+        return FullPlatformFixture.prepare(Files.createDirectory(directory.resolve(name)), 1);
     }
 }

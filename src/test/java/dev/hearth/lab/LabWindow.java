@@ -155,13 +155,18 @@ final class LabWindow implements AutoCloseable {
         Screenshots.settle(app.stage());
     }
 
-    /** Continues from the page before Review, builds the cluster, and ends on the dashboard. */
-    void buildCluster() {
+    /** Continues from the page before Review, and waits for the dry run. */
+    void review() {
         advanceTo(PageId.REVIEW);
         await(
                 "the dry run",
                 () -> Fx.get(() -> session().review().stateProperty().get().phase() == ReviewViewModel.Phase.FINISHED));
         screenshot("review");
+    }
+
+    /** Continues from the page before Review, builds the cluster, and ends on the dashboard. */
+    void buildCluster() {
+        review();
         advanceTo(PageId.RUN);
         awaitRun();
         screenshot("build");

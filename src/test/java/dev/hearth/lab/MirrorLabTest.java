@@ -3,7 +3,6 @@ package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,23 +36,7 @@ class MirrorLabTest {
             """;
 
     @Test
-    void buildsClusterFromLocalMirrorAndRegistry(@TempDir Path directory) throws IOException {
-        Lab.requireOffline("its download mirror and registry");
-        Lab.resetNodes(3);
-        HearthCli hearth = HearthCli.in(directory);
-        hearth.plan().write(3, """
-                scope: control-plane
-                advanced:
-                  mirror: http://192.168.5.1:8080/
-                  registries: {docker.io: ["%1$s"], ghcr.io: ["%1$s"]}
-                """.formatted(REGISTRY));
-        hearth.run("apply").assertSuccess();
-        hearth.kubectl().awaitHealthyServers(3);
-        assertTrue(Lab.ssh("node2", "cat /etc/rancher/k3s/registries.yaml").contains(REGISTRY));
-    }
-
-    @Test
-    void reportsStalledDownloadAndContinues(@TempDir Path directory) throws Exception {
+    void buildsClusterFromMirrorsAndReportsStalledDownload(@TempDir Path directory) throws Exception {
         Lab.requireOffline("its download mirror and registry");
         Lab.resetNodes(2);
         HearthCli hearth = HearthCli.in(directory);
@@ -84,5 +67,7 @@ class MirrorLabTest {
         } finally {
             mirror.destroy();
         }
+        hearth.kubectl().awaitHealthyServers(2);
+        assertTrue(Lab.ssh("node2", "cat /etc/rancher/k3s/registries.yaml").contains(REGISTRY));
     }
 }

@@ -94,9 +94,7 @@ class MixedNodesLabTest {
     void uninstallLeavesNothingOnNodes() {
         hearth.run("uninstall", "--confirm", "home").assertSuccess().report("uninstall four mixed servers");
         for (Server server : SERVERS) {
-            Set<String> leftovers = NodeContents.of(server.name());
-            leftovers.removeAll(EMPTY_NODE_CONTENTS.get(server.name()));
-            assertEquals(Set.of(), leftovers, server.name());
+            NodeContents.assertNothingAdded(server.name(), EMPTY_NODE_CONTENTS.get(server.name()));
         }
     }
 

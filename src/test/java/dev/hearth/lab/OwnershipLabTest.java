@@ -21,8 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * and a restore, using the window. After each, what the dashboard says about the app must agree with an HTTPS request.
  */
 @Tag("desk")
-@Tag("dashboard")
-@ExtendWith(HeadlessToolkit.class)
+@Tag("window-suite")
+@ExtendWith({HeadlessToolkit.class, SaveNodeLogs.class})
 class OwnershipLabTest {
     private static final Path HOME = Path.of("target", "lab", "ownership").toAbsolutePath();
     private static final String IMAGE = "rancher/mirrored-library-busybox:1.37.0";
@@ -97,6 +97,7 @@ class OwnershipLabTest {
     }
 
     private static HearthCli buildCluster() throws IOException {
+        Lab.resetNodes(3);
         FileTrees.delete(HOME);
         HearthCli hearth = HearthCli.in(Files.createDirectories(HOME));
         hearth.addSecret("recovery/passphrase", FullPlatformFixture.PASSPHRASE);

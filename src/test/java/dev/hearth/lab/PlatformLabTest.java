@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -21,44 +20,28 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Builds every component on three servers, then maintains and uninstalls the cluster. The tests run in order, each on
- * the state that the previous one left.
- */
+/** Maintains a cluster with every component. The tests run in order, each on the state that the previous one left. */
 @Tag("lab")
 @ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlatformLabTest {
+    private static final String CHALLENGE_TARGET = "home.acme.lab.example";
+
     @TempDir
     static Path directory;
 
     private static HearthCli hearth;
     private static Kubectl kubectl;
-    private static Set<String> emptyNodeContents;
 
     @BeforeAll
-    static void resetLab() throws IOException {
+    static void openCluster() throws IOException {
         Lab.requireOffline("its ACME servers, Route 53 API and Git host");
-        hearth = FullPlatformFixture.prepare(directory, 3);
+        hearth = SharedCluster.PLATFORM.open();
         kubectl = hearth.kubectl();
-        emptyNodeContents = NodeContents.of("node1");
     }
 
     @Test
     @Order(1)
-    void buildsEveryComponentInOneRun() throws IOException {
-        hearth.run("apply").assertSuccess().report("build all components");
-        FullPlatformFixture.assertWorking(hearth);
-    }
-
-    @Test
-    @Order(2)
-    void secondApplyChangesNothing() {
-        hearth.run("apply").assertNoChanges().report("second apply");
-    }
-
-    @Test
-    @Order(3)
     void recreatesOnlyTheDeletedObject() {
         // Connect to a server directly. The VIP disappears with the DaemonSet, while kubectl is still waiting for the
         // deletion.
@@ -67,10 +50,13 @@ class PlatformLabTest {
                 List.of("cluster/kube-vip"), hearth.run("apply").assertSuccess().changedSteps());
     }
 
-    /** Simulates a cluster that is eighty days old and whose DNS credential has lost its permissions. */
+    /**
+     * Simulates a cluster that is eighty days old and whose DNS credential has lost its permissions. In the meantime,
+     * the user has also delegated the challenge to another zone.
+     */
     @Test
-    @Order(4)
-    void reportsStuckRenewalAndRetriesOnceCredentialWorks() throws IOException {
+    @Order(2)
+    void reportsStuckRenewalAndRenewsThroughDelegatedChallenge() throws IOException {
         List<String> permissions = SimulatedInternet.setRoute53Permissions(List.of());
         try {
             backdateWildcardCertificate();
@@ -86,21 +72,29 @@ class PlatformLabTest {
         } finally {
             SimulatedInternet.setRoute53Permissions(permissions);
         }
-        hearth.run("apply").assertSuccess().report("renew the certificate");
+        SimulatedInternet.delegateChallenge(CHALLENGE_TARGET);
+        CommandResult undeclared = hearth.run("apply");
+        assertEquals(List.of("dns-challenge-cname"), undeclared.failureCodes(), undeclared.output());
+
+        writePlan(3);
+        CommandResult renewal = hearth.run("apply", "--create-dns-record").assertSuccess();
+        renewal.report("renew the certificate");
+        // The lab's Route 53 user can change only TXT records.
+        renewal.assertOutputContains("dns-record-forbidden");
         Instant expiry = Instant.parse(wildcardCertificate("{.status.notAfter}"));
         assertTrue(expiry.isAfter(Instant.now().plus(Duration.ofDays(89))), () -> wildcardCertificate("{.status}"));
         assertEquals("401", dashboardStatus());
     }
 
     @Test
-    @Order(5)
+    @Order(3)
     void failoverDrillMovesVip() {
         System.out.println("lab: drill: " + hearth.run("drill").assertSuccess().evidence("cluster/failover"));
     }
 
     /** Existing SealedSecrets stay valid, because the controller decrypts with both keys. */
     @Test
-    @Order(6)
+    @Order(4)
     void addsSealingKeyAndUpdatesRecoveryKit() {
         CommandResult result = hearth.run("repair", "--new-sealing-key").assertSuccess();
         result.report("add a sealing key (" + result.evidence("cluster/sealing-key") + ")");
@@ -108,7 +102,7 @@ class PlatformLabTest {
     }
 
     @Test
-    @Order(7)
+    @Order(5)
     void removesDeadServerOnlyAfterConfirmationAndAcceptedVolumeLoss() throws IOException {
         Path volume = Files.writeString(directory.resolve("volume.yaml"), """
                 apiVersion: v1
@@ -138,10 +132,10 @@ class PlatformLabTest {
     }
 
     @Test
-    @Order(8)
+    @Order(6)
     void addsReplacementServerWithoutRestartingAnything() throws IOException {
         Lab.run("replace", "node3");
-        FullPlatformFixture.writePlan(hearth, 2);
+        writePlan(2);
         kubectl.awaitPodsReady();
         ServiceAndPodStartTimes before = ServiceAndPodStartTimes.of(kubectl, "node1", "node2");
         hearth.run(
@@ -158,16 +152,8 @@ class PlatformLabTest {
         hearth.run("apply").assertNoChanges();
     }
 
-    @Test
-    @Order(9)
-    void uninstallLeavesNothingOnNodes() {
-        hearth.run("uninstall", "--confirm", "home").assertSuccess().report("uninstall three nodes");
-        for (String node : List.of("node1", "node2", "node3")) {
-            Set<String> leftovers = NodeContents.of(node);
-            leftovers.removeAll(emptyNodeContents);
-            assertEquals(Set.of(), leftovers, node);
-        }
-        assertEquals(List.of(), hearth.run("uninstall", "--confirm", "home").changedSteps());
+    private static void writePlan(int servers) throws IOException {
+        FullPlatformFixture.writePlan(hearth, servers, "challenge-cname: " + CHALLENGE_TARGET);
     }
 
     /** Reissues Traefik's certificate from the same CA with ten days left, so that cert-manager tries to renew it. */

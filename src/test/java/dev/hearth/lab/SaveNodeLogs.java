@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * When a lab test fails, saves the journal of every running node to {@code target/lab} and prints any stuck processes.
+ * The state of the cluster is then unknown, so no other suite reuses it.
  */
 final class SaveNodeLogs implements TestWatcher {
     private static final String LIST_STUCK_PROCESSES = """
@@ -18,6 +19,7 @@ final class SaveNodeLogs implements TestWatcher {
 
     @Override
     public void testFailed(ExtensionContext context, Throwable cause) {
+        SharedCluster.discard();
         String test = context.getDisplayName().replaceAll("[^A-Za-z0-9]", "");
         Lab.run("status")
                 .lines()

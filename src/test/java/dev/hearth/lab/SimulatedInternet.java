@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,14 +22,39 @@ final class SimulatedInternet {
     static final String GIT_URL = "git@git.lab.example:homelab.git";
     static final Path GIT_KEY = Lab.STATE.resolve("world/git_ed25519");
 
+    private static final String CHALLENGE = "_acme-challenge.home.example.com.";
     private static final Path GIT_REPOSITORY = Lab.STATE.resolve("world/git/homelab.git");
     private static final Path ACCOUNTS = Lab.STATE.resolve("world/accounts.json");
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private SimulatedInternet() {}
 
-    static void resetGitRepository() {
+    /** Empties the Git repository and removes a delegation of the DNS-01 challenge. */
+    static void reset() throws IOException {
         Lab.execute(List.of(SOURCE.resolve("world/world").toString(), "git-reset"));
+        updateZone("update delete " + CHALLENGE + " CNAME");
+    }
+
+    /** Points the domain's {@code _acme-challenge} name at a name in another zone. */
+    static void delegateChallenge(String target) throws IOException {
+        updateZone("update add " + CHALLENGE + " 30 CNAME " + target + ".");
+    }
+
+    private static void updateZone(String command) throws IOException {
+        JsonNode tsig = JSON.readTree(Lab.STATE.resolve("world/tsig.json").toFile());
+        Path script = Files.writeString(Lab.STATE.resolve("nsupdate.txt"), """
+                server %s
+                key %s:%s %s
+                zone home.example.com.
+                %s
+                send
+                """.formatted(
+                        tsig.get("server").asText(),
+                        tsig.at("/key/algorithm").asText(),
+                        tsig.at("/key/name").asText(),
+                        tsig.at("/key/secret").asText(),
+                        command));
+        Lab.run("exec", "nsupdate", script.toString());
     }
 
     /** Returns the ID of the latest commit in the Git host's repository. */

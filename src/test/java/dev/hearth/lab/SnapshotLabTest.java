@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Restores etcd snapshots, including damaged and interrupted restores. The tests run in order, each on the state that
@@ -34,20 +32,16 @@ class SnapshotLabTest {
      */
     private static final String CANARY = "created-after-snapshot";
 
-    @TempDir
-    static Path directory;
-
     private static HearthCli hearth;
     private static Kubectl kubectl;
     private static String snapshot;
 
     @BeforeAll
-    static void buildClusterAndTakeSnapshot() throws IOException {
-        Lab.resetNodes(3);
-        hearth = HearthCli.in(directory);
+    static void takeSnapshot() throws IOException {
+        hearth = SharedCluster.CONTROL_PLANE.open();
+        // The last tests shrink the cluster and change its addresses.
+        SharedCluster.discard();
         kubectl = hearth.kubectl();
-        hearth.plan().writeControlPlane(3);
-        runSuccessfully("apply");
         runSuccessfully("snapshot take");
         snapshot = Lab.ssh("node1", "cd " + SNAPSHOTS + " && ls -d hearth-*").strip();
         kubectl.run("create", "configmap", CANARY);

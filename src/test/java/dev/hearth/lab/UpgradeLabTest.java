@@ -12,7 +12,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades three servers with all components to a {@link NextMinorRelease}. */
 @Tag("lab")
@@ -20,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeLabTest {
 
     @Test
-    void refusesUnsupportedMinorThenUpgradesAndResumesAfterBeingKilled(@TempDir Path directory) throws Exception {
+    void refusesUnsupportedMinorThenUpgradesAndResumesAfterBeingKilled() throws Exception {
         Lab.requireOffline("its download server");
-        HearthCli hearth = FullPlatformFixture.openOrBuild(directory, 3);
+        HearthCli hearth = SharedCluster.PLATFORM.open();
         Kubectl kubectl = hearth.kubectl();
         Path releases = hearth.directory().resolve("releases.yaml");
         useReleasesFile(hearth, releases);

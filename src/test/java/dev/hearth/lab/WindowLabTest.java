@@ -12,11 +12,13 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.wizard.PageId;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -26,22 +28,56 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Drives the UI with the keyboard against empty lab nodes: plans, checks and builds a cluster, restores a snapshot, and
- * then imports the cluster into a second Hearth installation. Runs on the lab's workstation.
+ * Drives the window with the keyboard: builds two servers from an empty draft, reopens the cluster to add a third, and
+ * imports it into a second Hearth installation. Saves screenshots to {@code target/lab}. The tests run in order, each
+ * on the state that the previous one left.
  */
 @Tag("desk")
+@Tag("window-suite")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(HeadlessToolkit.class)
+@ExtendWith({HeadlessToolkit.class, SaveNodeLogs.class})
 class WindowLabTest {
+    private static final String PASSPHRASE = "lantern-orbit-mussel-thirteen";
+
     @TempDir
-    Path folder;
+    static Path folder;
 
     private LabWindow window;
     private KeyboardDriver keys;
 
+    @BeforeAll
+    static void resetLab() {
+        Lab.requireOffline("Route 53 and Git");
+        Lab.resetNodes(3);
+    }
+
     @Test
     @Order(1)
-    void buildsClusterAndRestoresSnapshot() throws Exception {
+    void reviewsPlanWithDnsProviderAndGit() throws IOException {
+        SimulatedInternet.reset();
+        HearthCli files = HearthCli.in(Files.createDirectory(folder.resolve("review")));
+        FullPlatformFixture.writePlan(files, 2);
+        String dnsSecret =
+                SimulatedInternet.route53User().get("secret_access_key").asText();
+        withInstallation("review", () -> {
+            Fx.run(() -> window.session().open(files.plan().path()));
+            window.tour().awaitPage(PageId.NETWORK);
+            window.advanceTo(PageId.NODES);
+            keys.tabTo("ssh-sudo-secret").type(Lab.SUDO_PASSWORD);
+            window.advanceTo(PageId.CERTIFICATES);
+            keys.tabTo("certificates-credential").type(dnsSecret);
+            window.advanceTo(PageId.GIT);
+            window.advanceTo(PageId.RECOVERY);
+            enterPassphrase();
+            window.review();
+            assertEquals(0, window.tour().problemCount());
+            assertTrue(window.isEnabled("next"));
+        });
+    }
+
+    @Test
+    @Order(2)
+    void buildsTwoServers() throws IOException {
         Path draft = Files.writeString(
                 folder.resolve("draft.yaml"),
                 "schema: 1\nname: home\nrecovery: {kept-at: a drawer}\n" + PlanFile.releasesSection());
@@ -52,15 +88,37 @@ class WindowLabTest {
             fillPlatformPages();
             long start = System.nanoTime();
             window.buildCluster();
-            Lab.report("build in the UI", Lab.secondsSince(start));
-            window.assertHealthy(3);
-            takeAndRestoreSnapshot();
+            Lab.report("build in the window", Lab.secondsSince(start));
+            window.assertHealthy(2);
         });
     }
 
-    /** Imports the cluster that the first test built. */
     @Test
-    @Order(2)
+    @Order(3)
+    void addsThirdServerAfterReopening() {
+        withInstallation("first", () -> {
+            window.openDashboard("home");
+            window.assertHealthy(2);
+            long start = System.nanoTime();
+            addNode();
+            Lab.report("adding node3 in the window", Lab.secondsSince(start));
+            window.assertHealthy(3);
+            window.await("the notice that the plan file lacks node3", () -> window.exists("plan-file-update"));
+            window.press("plan-file-update");
+            window.await(
+                    "the updated plan file",
+                    () -> Lab.read(folder.resolve("draft.yaml")).contains("192.168.5.13"));
+            for (String section :
+                    List.of("nodes", "apps", "network", "access", "backups", "history", "settings", "overview")) {
+                window.press("section-" + section);
+                window.screenshot("dashboard-" + section);
+            }
+        });
+        new Kubectl(folder.resolve("first/data/hearth/clusters/home/kubeconfig")).awaitHealthyServers(3);
+    }
+
+    @Test
+    @Order(4)
     void secondInstallationImportsCluster() {
         withInstallation("second", this::importCluster);
     }
@@ -109,8 +167,8 @@ class WindowLabTest {
 
     private void fillNodesPage() {
         enterSshLogin();
-        List.of("192.168.5.11", "192.168.5.12", "192.168.5.13").forEach(window::selectMachine);
-        window.awaitNodeChecks("192.168.5.13");
+        List.of("192.168.5.11", "192.168.5.12").forEach(window::selectMachine);
+        window.awaitNodeChecks("192.168.5.12");
         window.screenshot("nodes");
         window.acceptContainerWarnings();
         assertEquals(0, window.tour().problemCount());
@@ -130,16 +188,30 @@ class WindowLabTest {
         window.advanceTo(PageId.GIT);
         window.advanceTo(PageId.RECOVERY);
         keys.tabTo("recovery-file").replaceText(folder.resolve("home.kit.age").toString());
-        keys.tabTo("recovery-saved").press(KeyCode.SPACE);
+        enterPassphrase();
     }
 
-    /** An object that is created after the snapshot must be gone after the restore. */
-    private void takeAndRestoreSnapshot() {
-        window.takeSnapshot();
-        kubectl("create", "configmap", "later");
-        window.restoreNewestSnapshot();
-        assertFalse(kubectl("get", "configmaps", "-o", "name").contains("later"));
-        window.assertHealthy(3);
+    private void enterPassphrase() {
+        window.press("recovery-own");
+        keys.tabTo("recovery-passphrase").type(PASSPHRASE);
+        keys.tabTo("recovery-repeat").type(PASSPHRASE);
+    }
+
+    /** The dialog asks for the secrets first, because the reopened window has none. */
+    private void addNode() {
+        window.press("cluster-add-node");
+        window.await("the Add node dialog", () -> window.exists("add-node-dialog"));
+        keys.tabTo("ssh-sudo-password").type(Lab.SUDO_PASSWORD);
+        keys.tabTo("add-node-passphrase").type(PASSPHRASE);
+        window.selectMachine("192.168.5.13");
+        window.awaitNodeChecks("192.168.5.13");
+        window.acceptContainerWarnings();
+        window.screenshot("add-node-machine");
+        window.press("add-node-next");
+        window.await("the review", () -> window.isVisible("add-node-back") && window.isEnabled("add-node-next"));
+        window.screenshot("add-node-review");
+        window.press("add-node-next");
+        window.finishOperation();
     }
 
     private void importCluster() {
@@ -159,9 +231,5 @@ class WindowLabTest {
         window.trustHostKeys();
         window.await("the cluster page", () -> window.currentPage() == PageId.CLUSTER);
         assertEquals(3, window.session().draft().get().nodes().size());
-    }
-
-    private String kubectl(String... arguments) {
-        return new Kubectl(folder.resolve("first/data/hearth/clusters/home/kubeconfig")).run(arguments);
     }
 }
