@@ -62,10 +62,11 @@ final class PlanFile {
                         "  - {name: node%d, host: 192.168.5.%d}\n".formatted(i, nodeOctets.getOrDefault(i, 10 + i)))
                 .collect(Collectors.joining());
         // Accept the virtualization and time sync warnings, because containers have no kernel or clock of their own.
+        // Accept a high fsync latency, because all nodes share one disk.
         // The stand-in for k3s allows cgroup v1 by itself.
         // One extra node is included, which a test may add later.
         String accepted = IntStream.rangeClosed(1, servers + 1)
-                .mapToObj(i -> "  - node%1$d/os.virt\n  - node%1$d/time.sync\n".formatted(i))
+                .mapToObj(i -> "  - node%1$d/os.virt\n  - node%1$d/time.sync\n  - node%1$d/res.fsync\n".formatted(i))
                 .collect(Collectors.joining());
         Files.writeString(path, """
                 schema: 1

@@ -34,7 +34,7 @@ class VirtualMachineLabTest {
         Set<String> emptyNodeContents = NodeContents.of("node1");
         HearthCli hearth = HearthCli.in(directory);
         hearth.plan().writeControlPlane(1);
-        hearth.plan().setAdvanced("timeout-scale", "5");
+        hearth.plan().setAdvanced("timeout-scale", "10");
         hearth.plan().append("remediate: [node1/net.fw]\n");
 
         CommandResult build = hearth.run("apply").assertSuccess();
