@@ -87,10 +87,10 @@ public final class SaveDiagnostics {
                     .map(entry -> texts.get(
                             "diagnostics.missing",
                             Map.of(
-                                    "file",
-                                    entry.getKey(),
+                                    "file", entry.getKey(),
                                     "reason",
-                                    ProblemText.of(entry.getValue(), texts).title())))
+                                            ProblemText.of(entry.getValue(), texts)
+                                                    .title())))
                     .toList();
         }
     }

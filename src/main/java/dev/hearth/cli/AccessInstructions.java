@@ -19,31 +19,26 @@ import org.jspecify.annotations.Nullable;
 record AccessInstructions(ProvideClusterAccess access, Terminal terminal) {
     void print(ClusterSpec spec, boolean namesResolve) throws ProblemException {
         String name = spec.name();
-        terminal.printMessage(
-                "cli.access.kubeconfig", Map.of("file", access.kubeconfig(name).toString()));
+        terminal.printMessage("cli.access.kubeconfig", Map.of("file", access.kubeconfig(name)));
         @Nullable PlatformSpec platform = spec.platform();
         if (platform != null) {
             terminal.printMessage("cli.access.argo-cd", Map.of("url", access.argoCdUrl(platform)));
 
             if (access.adminPassword(name).isPresent()) {
-                terminal.printMessage(
-                        "cli.access.password",
-                        Map.of("file", access.adminPasswordFile(name).toString()));
+                terminal.printMessage("cli.access.password", Map.of("file", access.adminPasswordFile(name)));
             }
             if (access.dashboardPassword(name).isPresent()) {
                 terminal.printMessage(
                         "cli.access.traefik",
                         Map.of(
-                                "url",
-                                access.traefikDashboardUrl(platform),
-                                "file",
-                                access.dashboardPasswordFile(name).toString()));
+                                "url", access.traefikDashboardUrl(platform),
+                                "file", access.dashboardPasswordFile(name)));
             }
             if (!namesResolve) {
                 printDnsInstructions(spec, platform);
             }
             if (platform.certificates() instanceof CertificateSource.PrivateCa) {
-                terminal.printMessage("done.ca", Map.of());
+                terminal.printMessage("done.ca");
                 OperatingSystem os = OperatingSystem.current();
                 String secret = "-n " + access.rootCaSecret().namespace() + " get secret "
                         + access.rootCaSecret().name();

@@ -75,7 +75,7 @@ final class AddNodeCommand extends Subcommand {
                 .toList();
         checkEffects(new AddNodeImpact(existingNodes, dryRun.changes()), terminal);
         if (onlyDeferredStepsFailed) {
-            terminal.printMessage("add-node.later", Map.of());
+            terminal.printMessage("add-node.later");
         }
 
         runner.setPlanUpdate(node.writeToPlanFile(plans.files(), plans.clusters(), terminal, input.file()));
@@ -109,11 +109,7 @@ final class AddNodeCommand extends Subcommand {
     private void checkEffects(AddNodeImpact review, Terminal terminal) throws CommandAbortedException {
         terminal.printMessage(
                 "cli.add.others",
-                Map.of(
-                        "changes",
-                        String.valueOf(review.existingNodeChangeCount()),
-                        "nodes",
-                        review.existingNodeNames()));
+                Map.of("changes", review.existingNodeChangeCount(), "nodes", review.existingNodeNames()));
         if (!review.restartedWorkloads().isEmpty()) {
             terminal.printMessage("cli.add.rolling-restart", Map.of("objects", review.restartedWorkloads()));
         }
@@ -145,11 +141,7 @@ final class AddNodeCommand extends Subcommand {
                 ReplicasCommand.print(suggestion, runner.now(), terminal);
                 terminal.printMessage(
                         "cli.replicas.push",
-                        Map.of(
-                                "file",
-                                input.file().toString(),
-                                "what",
-                                suggestion.target().id()));
+                        Map.of("file", input.file(), "what", suggestion.target().id()));
             }
         } catch (ProblemException e) {
             terminal.printProblem(e.problem());

@@ -110,14 +110,12 @@ final class AdoptCommand extends Subcommand {
                 adoption.isCreatedByHearth() ? "cli.adopt.own" : "cli.adopt.written",
                 Map.of(
                         "file",
-                        target.toString(),
+                        target,
                         "nodes",
-                        String.join(
-                                ", ",
-                                adoption.draft().nodes().stream()
-                                        .map(ClusterDraft.Node::name)
-                                        .toList())));
-        terminal.printMessage("cli.adopt.unmanaged", Map.of());
+                        adoption.draft().nodes().stream()
+                                .map(ClusterDraft.Node::name)
+                                .toList()));
+        terminal.printMessage("cli.adopt.unmanaged");
         adoption.unmanaged().forEach(fact -> terminal.printLine("  " + fact));
         adoption.problems().forEach(terminal::printProblem);
         ValidationResult validation = ClusterDraftValidator.validate(adoption.draft());

@@ -84,9 +84,9 @@ final class ComponentHealthReport {
                         .map(usage -> texts.get(
                                 "health.node.usage",
                                 Map.of(
-                                        "cpu", String.valueOf(usage.cpuPercent()),
-                                        "memory", String.valueOf(usage.memoryPercent()),
-                                        "disk", String.valueOf(usage.diskPercent()))))
+                                        "cpu", usage.cpuPercent(),
+                                        "memory", usage.memoryPercent(),
+                                        "disk", usage.diskPercent())))
                         .orElse(""),
                 node.planned() ? "" : texts.get("health.node.unplanned"));
     }
@@ -135,9 +135,7 @@ final class ComponentHealthReport {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(texts.get(
-                        "health.apps-faulty",
-                        Map.of("count", String.valueOf(names.size()), "apps", String.join(", ", names))));
+                : Optional.of(texts.get("health.apps-faulty", Map.of("count", names.size(), "apps", names)));
     }
 
     /** Returns the command to run next, or empty if there is nothing to do. */
@@ -164,7 +162,7 @@ final class ComponentHealthReport {
                         key,
                         Map.of(
                                 "file",
-                                plan.toString(),
+                                plan,
                                 "node",
                                 condition.map(ClusterCondition::node).orElse(""),
                                 "lost",

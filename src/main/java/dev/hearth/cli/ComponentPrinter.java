@@ -248,9 +248,8 @@ final class ComponentPrinter implements Consumer<JournalEntry> {
         for (Map<String, Problem> byNode : unreachable.values()) {
             byNode.values().forEach(others::remove);
             if (includeUnreachable) {
-                terminal.printProblemHeading(texts.get(
-                        "cli.run.unreachable",
-                        Map.of("count", String.valueOf(byNode.size()), "nodes", String.join(", ", byNode.keySet()))));
+                terminal.printProblemHeading(
+                        texts.get("cli.run.unreachable", Map.of("count", byNode.size(), "nodes", byNode.keySet())));
                 terminal.printProblem(byNode.values().iterator().next());
             }
         }

@@ -56,7 +56,7 @@ final class ComponentTable {
         if (state.isInProgress()) {
             figure = bar(summary.fraction(section.foregroundSteps()));
         } else if (changes > 0 && state != ProgressState.WAITING) {
-            figure = texts.get("cli.run.changes", Map.of("count", String.valueOf(changes)));
+            figure = texts.get("cli.run.changes", Map.of("count", changes));
         }
         return (nameAndState(section, state) + (versionWidth == 0 ? "" : pad(section.version(), versionWidth)) + figure)
                 .stripTrailing();

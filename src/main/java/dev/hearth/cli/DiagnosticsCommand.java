@@ -58,13 +58,13 @@ final class DiagnosticsCommand extends Subcommand {
         if (spec != null) {
             prepareLogin(spec, plans, terminal);
         }
-        terminal.printMessage("diagnostics.collecting", Map.of());
+        terminal.printMessage("diagnostics.collecting");
         SaveDiagnostics.Result result = diagnostics.save(draft, file);
-        terminal.printMessage("diagnostics.saved", Map.of("file", file.toString()));
-        terminal.printMessage("diagnostics.contents", Map.of());
+        terminal.printMessage("diagnostics.saved", Map.of("file", file));
+        terminal.printMessage("diagnostics.contents");
         result.files().forEach(name -> terminal.printLine("  " + name));
         result.describeMissing(terminal.texts()).forEach(terminal::printLine);
-        terminal.printMessage("diagnostics.privacy", Map.of());
+        terminal.printMessage("diagnostics.privacy");
         return ExitCodes.OK;
     }
 

@@ -5,7 +5,6 @@ import dev.hearth.application.SetUpDns;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +42,7 @@ final class DnsCommand extends Subcommand {
         input.secrets = secrets;
         ClusterSpec spec = plans.loadWithoutPrompting(input, plans.files().read(input.file()));
         if (spec.platform() == null) {
-            terminal.printMessage("cli.dns.no-ingress", Map.of());
+            terminal.printMessage("cli.dns.no-ingress");
             return ExitCodes.USAGE;
         }
         return new DnsSetup(dns, plans.prompter(), terminal).run(spec, createRecord) ? ExitCodes.OK : ExitCodes.FAILED;

@@ -20,7 +20,7 @@ record DnsSetup(SetUpDns dns, SecretPrompter prompter, Terminal terminal) {
             prompter.promptForDnsCredential();
         }
         SetUpDns.Result result = createRecord ? dns.createRecord(platform, ingress) : dns.check(platform, ingress);
-        Map<String, String> record = Map.of("name", platform.wildcard(), "address", ingress.toString());
+        Map<String, ?> record = Map.of("name", platform.wildcard(), "address", ingress);
         if (result.created()) {
             terminal.printMessage("dns.created", record);
         }

@@ -46,7 +46,7 @@ final class ExampleAppCommand extends Subcommand {
                             "url",
                             exampleApp.url(platform),
                             "address",
-                            spec.addresses().traefik().toString()));
+                            spec.addresses().traefik()));
         }
         return exitCode;
     }

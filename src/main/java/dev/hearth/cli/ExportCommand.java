@@ -45,7 +45,7 @@ final class ExportCommand extends Subcommand {
             terminal.printLine(script.stripTrailing());
         } else {
             UserFileWriter.writeExecutable(target, script);
-            terminal.printMessage("cli.export.written", Map.of("file", target.toString()));
+            terminal.printMessage("cli.export.written", Map.of("file", target));
         }
         return ExitCodes.OK;
     }

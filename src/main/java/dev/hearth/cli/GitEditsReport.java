@@ -26,9 +26,9 @@ final class GitEditsReport implements Consumer<JournalEntry> {
 
     void print(Terminal terminal) {
         edits.filter(_ -> !terminal.isJson()).ifPresent(found -> {
-            terminal.printMessage("cli.git.edited", Map.of("files", String.join(", ", found.files())));
+            terminal.printMessage("cli.git.edited", Map.of("files", found.files()));
             if (!found.notMerged().isEmpty()) {
-                terminal.printMessage("cli.git.not-merged", Map.of("files", String.join(", ", found.notMerged())));
+                terminal.printMessage("cli.git.not-merged", Map.of("files", found.notMerged()));
             }
         });
     }

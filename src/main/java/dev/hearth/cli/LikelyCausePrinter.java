@@ -91,7 +91,7 @@ final class LikelyCausePrinter {
 
     private void printUnlessJson(boolean json, String key) {
         if (!json) {
-            terminal.printMessage(key, Map.of("seconds", Long.toString(DIAGNOSIS_TIMEOUT.toSeconds())));
+            terminal.printMessage(key, Map.of("seconds", DIAGNOSIS_TIMEOUT.toSeconds()));
         }
     }
 
@@ -101,10 +101,8 @@ final class LikelyCausePrinter {
         terminal.printMessage(
                 "cli.cause.first",
                 Map.of(
-                        "steps",
-                        steps.stream().map(StepId::value).collect(Collectors.joining(", ")),
-                        "cause",
-                        ProblemText.of(problem, terminal.texts()).title()));
+                        "steps", steps.stream().map(StepId::value).collect(Collectors.joining(", ")),
+                        "cause", ProblemText.of(problem, terminal.texts()).title()));
         terminal.printProblem(problem);
         if (prepared.appliesClusterPlan()
                 && !first.isRemediationSelected(prepared.spec().decisions())) {

@@ -71,10 +71,10 @@ final class NewNodeOptions {
         }
         boolean editedInPlace = files.writeNodes(file, expanded.nodes());
         terminal.printMessage(
-                editedInPlace ? "cli.add.written" : "cli.add.rewritten", Map.of("node", name, "file", file.toString()));
+                editedInPlace ? "cli.add.written" : "cli.add.rewritten", Map.of("node", name, "file", file));
         return new SavePlanOnRunStart(clusters, expanded, Optional.of(before), () -> {
             files.writeNodes(file, before.nodes());
-            terminal.printMessage("cli.add.undone", Map.of("node", name, "file", file.toString()));
+            terminal.printMessage("cli.add.undone", Map.of("node", name, "file", file));
         });
     }
 }

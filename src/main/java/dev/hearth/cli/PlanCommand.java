@@ -59,7 +59,7 @@ final class PlanCommand extends Subcommand {
             return ExitCodes.CANCELLED;
         } else if (spec.nodes().stream().anyMatch(node -> unreachable.containsKey(node.access()))) {
             // The checks would wait for the same nodes again.
-            terminal.printMessage("cli.plan.checks-skipped", Map.of());
+            terminal.printMessage("cli.plan.checks-skipped");
             return result.exitCode();
         }
         boolean passed = new CommandPreconditions(terminal).printPreflight(preflight.inspect(spec), spec);
@@ -67,7 +67,7 @@ final class PlanCommand extends Subcommand {
         if (passed || (result.isUpToDate() && plans.wasBuilt(spec))) {
             return result.exitCode();
         }
-        terminal.printMessage("cli.plan.refused", Map.of());
+        terminal.printMessage("cli.plan.refused");
         return result.outcome() == RunEvent.Outcome.READY ? ExitCodes.FINDINGS : result.exitCode();
     }
 }

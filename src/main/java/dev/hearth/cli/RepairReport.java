@@ -58,7 +58,7 @@ final class RepairReport implements Consumer<JournalEntry> {
      */
     void print(Terminal terminal, boolean succeeded) {
         if (reasonsByStep.isEmpty() && succeeded) {
-            terminal.printMessage("cli.repair.nothing", Map.of());
+            terminal.printMessage("cli.repair.nothing");
         }
         reasonsByStep.forEach((step, reason) -> terminal.printMessage(
                 repairedSteps.contains(step) ? "cli.repair.done" : "cli.repair.open",

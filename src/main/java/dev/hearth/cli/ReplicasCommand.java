@@ -55,7 +55,7 @@ final class ReplicasCommand extends Subcommand {
         }
         if (ignore != null) {
             replicas.decline(spec, ignore);
-            terminal.printMessage("cli.replicas.ignored", Map.of());
+            terminal.printMessage("cli.replicas.ignored");
         }
         if (push == ReplicaIncrease.Target.ARGOCD) {
             enableArgoCdHighAvailability(spec, plans.files(), terminal);
@@ -71,7 +71,7 @@ final class ReplicasCommand extends Subcommand {
         List<ReplicaIncrease> suggestions = replicas.suggest(spec);
         suggestions.forEach(suggestion -> print(suggestion, clock.instant(), terminal));
         if (suggestions.isEmpty()) {
-            terminal.printMessage("cli.replicas.none", Map.of());
+            terminal.printMessage("cli.replicas.none");
         }
         return suggestions.isEmpty() ? ExitCodes.OK : ExitCodes.CHANGES;
     }
@@ -87,9 +87,7 @@ final class ReplicasCommand extends Subcommand {
         if (applicable) {
             files.writeHighAvailability(input.file());
         }
-        terminal.printMessage(
-                applicable ? "cli.replicas.planned" : "cli.replicas.none",
-                Map.of("file", input.file().toString()));
+        terminal.printMessage(applicable ? "cli.replicas.planned" : "cli.replicas.none", Map.of("file", input.file()));
     }
 
     static void print(ReplicaIncrease suggestion, Instant at, Terminal terminal) {
@@ -106,14 +104,10 @@ final class ReplicasCommand extends Subcommand {
             terminal.printMessage(
                     "cli.replicas.line",
                     Map.of(
-                            "path",
-                            line.path(),
-                            "line",
-                            String.valueOf(line.number()),
-                            "before",
-                            line.before().strip(),
-                            "after",
-                            line.after().strip()));
+                            "path", line.path(),
+                            "line", line.number(),
+                            "before", line.before().strip(),
+                            "after", line.after().strip()));
         }
     }
 }

@@ -98,7 +98,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
     static void printOutcome(Terminal terminal, RunEvent.RunEnded ended, boolean dryRun, int changes) {
         terminal.printMessage(
                 "cli.outcome." + (dryRun ? "dry-run." : "") + EnumIds.of(ended.outcome()),
-                Map.of("changes", String.valueOf(changes), "seconds", formatSeconds(ended.duration())));
+                Map.of("changes", changes, "seconds", formatSeconds(ended.duration())));
     }
 
     private void printWaiting(JournalEntry entry, RunEvent.StepVerifying waiting) {

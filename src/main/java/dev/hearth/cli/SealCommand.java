@@ -75,7 +75,7 @@ final class SealCommand extends Subcommand {
             terminal.printLine(sealed.stripTrailing());
         } else {
             UserFileWriter.writeText(target, sealed);
-            terminal.printMessage("cli.seal.written", Map.of("file", target.toString()));
+            terminal.printMessage("cli.seal.written", Map.of("file", target));
         }
         return ExitCodes.OK;
     }
@@ -85,7 +85,7 @@ final class SealCommand extends Subcommand {
             return SealSecret.read(source);
         }
         if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
-            terminal.printMessage("cli.seal.waiting", Map.of());
+            terminal.printMessage("cli.seal.waiting");
         }
         return SealSecret.read(System.in, "stdin");
     }

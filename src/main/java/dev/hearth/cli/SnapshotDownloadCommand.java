@@ -41,7 +41,7 @@ final class SnapshotDownloadCommand extends Subcommand {
         runner.configure(changes, spec);
         int exitCode = runner.execute(download.plan(spec, file, SecretRef.recoveryPassphrase()));
         if (exitCode == ExitCodes.OK && !terminal.isJson()) {
-            terminal.printMessage("cli.snapshots.downloaded", Map.of("path", file.toString()));
+            terminal.printMessage("cli.snapshots.downloaded", Map.of("path", file));
         }
         return exitCode;
     }

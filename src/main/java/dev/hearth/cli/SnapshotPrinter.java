@@ -3,7 +3,6 @@ package dev.hearth.cli;
 
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import java.time.Instant;
-import java.util.Map;
 
 /**
  * Prints snapshots as a table or as JSON lines. Names need no escaping, because they contain only letters, digits, dots
@@ -24,9 +23,9 @@ record SnapshotPrinter(Terminal terminal) {
                                             each.createdAt(),
                                             each.origin().id())));
         } else if (snapshots.all().isEmpty()) {
-            terminal.printMessage("snapshot.none", Map.of());
+            terminal.printMessage("snapshot.none");
         } else {
-            terminal.printMessage("cli.snapshots.head", Map.of());
+            terminal.printMessage("cli.snapshots.head");
             snapshots
                     .all()
                     .forEach(each -> terminal.printLine("%-51s %-13s %10.1f MB %-21s %s"

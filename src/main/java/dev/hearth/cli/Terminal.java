@@ -89,7 +89,11 @@ public final class Terminal {
         out.flush();
     }
 
-    void printMessage(String key, Map<String, String> values) {
+    void printMessage(String key) {
+        printMessage(key, Map.of());
+    }
+
+    void printMessage(String key, Map<String, ?> values) {
         printSanitized(messages, texts.get(key, values));
         messages.flush();
     }

@@ -92,7 +92,7 @@ final class UpgradeCommand extends Subcommand {
                                             .exists(Path.of(platform.recovery().file())));
             plans.prompter().promptForGit(platform.git());
             if (!upgrade.hasComponentSecrets(spec)) {
-                plans.terminal().printMessage("cli.upgrade.no-secrets", Map.of());
+                plans.terminal().printMessage("cli.upgrade.no-secrets");
                 return false;
             }
             plans.requireTrusted(plans.hostKeys(input.hostKeyOptions).trust(platform.git()));

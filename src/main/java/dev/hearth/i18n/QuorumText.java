@@ -15,11 +15,8 @@ public final class QuorumText {
         return texts.get(
                 key,
                 Map.of(
-                        "servers",
-                        String.valueOf(quorum.servers()),
-                        "majority",
-                        String.valueOf(quorum.majority()),
-                        "tolerated",
-                        String.valueOf(quorum.faultTolerance())));
+                        "servers", quorum.servers(),
+                        "majority", quorum.majority(),
+                        "tolerated", quorum.faultTolerance()));
     }
 }

@@ -80,8 +80,10 @@ public final class Texts {
     /**
      * Returns a text with its placeholders filled. A placeholder without a value is left as written, so that the
      * mistake is visible.
+     *
+     * @param values shown in their string form, and a collection as a comma-separated list
      */
-    public String get(String key, Map<String, String> values) {
+    public String get(String key, Map<String, ?> values) {
         return PlaceholderFormatter.fill(get(key), values);
     }
 

@@ -91,22 +91,15 @@ final class SimulatedGitRemotes implements GitRemoteFactory {
             return switch (target) {
                 case GitTarget.Ssh ssh ->
                     Map.of(
-                            "type",
-                            Secret.of("git"),
-                            "url",
-                            Secret.of(ssh.url()),
-                            "sshPrivateKey",
-                            Secret.of("practice"));
+                            "type", Secret.of("git"),
+                            "url", Secret.of(ssh.url()),
+                            "sshPrivateKey", Secret.of("practice"));
                 case GitTarget.Https https ->
                     Map.of(
-                            "type",
-                            Secret.of("git"),
-                            "url",
-                            Secret.of(https.url()),
-                            "username",
-                            Secret.of(https.user()),
-                            "password",
-                            Secret.of("practice"));
+                            "type", Secret.of("git"),
+                            "url", Secret.of(https.url()),
+                            "username", Secret.of(https.user()),
+                            "password", Secret.of("practice"));
                 default -> Map.of();
             };
         }

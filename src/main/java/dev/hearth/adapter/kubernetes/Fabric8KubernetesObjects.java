@@ -164,12 +164,9 @@ final class Fabric8KubernetesObjects implements KubernetesObjects {
     @Override
     public void evict(ObjectRef pod) throws ProblemException, InterruptedException {
         Map<String, Object> eviction = Map.of(
-                "apiVersion",
-                "policy/v1",
-                "kind",
-                "Eviction",
-                "metadata",
-                Map.of("name", pod.name(), "namespace", pod.namespace()));
+                "apiVersion", "policy/v1",
+                "kind", "Eviction",
+                "metadata", Map.of("name", pod.name(), "namespace", pod.namespace()));
         String path = "/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name() + "/eviction";
         Optional<String> blocked = errorMapper.execute(pod.toString(), () -> {
             try {

@@ -22,22 +22,14 @@ final class DhcpLeaseParser {
             "Get-CimInstance Win32_NetworkAdapterConfiguration -Filter 'DHCPEnabled=True AND IPEnabled=True' | ForEach-Object { 'ADDRESS=' + $_.IPAddress[0]; 'SERVER_ADDRESS=' + $_.DHCPServer }";
 
     private static final Map<String, Boolean> IS_SERVER_KEY = Map.of(
-            "ADDRESS=",
-            false,
-            "SERVER_ADDRESS=",
-            true,
-            "fixed-address ",
-            false,
-            "option dhcp-server-identifier ",
-            true,
-            "ip_address = ",
-            false,
-            "dhcp_server_identifier = ",
-            true,
-            "yiaddr = ",
-            false,
-            "server_identifier (ip): ",
-            true);
+            "ADDRESS=", false,
+            "SERVER_ADDRESS=", true,
+            "fixed-address ", false,
+            "option dhcp-server-identifier ", true,
+            "ip_address = ", false,
+            "dhcp_server_identifier = ", true,
+            "yiaddr = ", false,
+            "server_identifier (ip): ", true);
     private static final Pattern LEASE_FIELD = Pattern.compile("^(?:\\s*|DHCP4\\.OPTION\\[\\d+]:)("
             + String.join(
                     "|", IS_SERVER_KEY.keySet().stream().map(Pattern::quote).toList()) + ")([0-9.]+);?\\s*$");

@@ -191,18 +191,12 @@ public record ClusterDraft(
             @PlanKey("adopted") String adopted,
             @PlanKey("k3s") NodeK3s k3s) {
         private static final Map<String, String> ROLE_SYNONYMS = Map.of(
-                "server",
-                "server",
-                "controlplane",
-                "server",
-                "controller",
-                "server",
-                "master",
-                "server",
-                "agent",
-                "agent",
-                "worker",
-                "agent");
+                "server", "server",
+                "controlplane", "server",
+                "controller", "server",
+                "master", "server",
+                "agent", "agent",
+                "worker", "agent");
 
         public Node {
             name = PastedText.toPlain(name);

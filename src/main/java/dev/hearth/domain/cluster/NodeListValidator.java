@@ -24,12 +24,9 @@ final class NodeListValidator {
                 .count());
         FieldPath field = FieldPath.of("nodes");
         Map<String, String> args = Map.of(
-                "servers",
-                "" + quorum.servers(),
-                "tolerated",
-                "" + quorum.faultTolerance(),
-                "majority",
-                "" + quorum.majority());
+                "servers", "" + quorum.servers(),
+                "tolerated", "" + quorum.faultTolerance(),
+                "majority", "" + quorum.majority());
         if (quorum.servers() == 0) {
             if (nodes.stream().allMatch(node -> node.role().isPresent())) {
                 problems.add(field, Problem.blocking(ProblemCode.NO_SERVER, args));

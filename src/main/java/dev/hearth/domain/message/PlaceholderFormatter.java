@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.message;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,19 +20,19 @@ public final class PlaceholderFormatter {
     private PlaceholderFormatter() {}
 
     /** Returns the filled text. A placeholder without a value is left as written, so that the mistake is visible. */
-    public static String fill(String template, Map<String, String> values) {
+    public static String fill(String template, Map<String, ?> values) {
         return PLACEHOLDER
                 .matcher(template)
                 .replaceAll(match -> Matcher.quoteReplacement(replacement(match, values.get(match.group(1)))));
     }
 
-    private static String replacement(MatchResult placeholder, @Nullable String value) {
+    private static String replacement(MatchResult placeholder, @Nullable Object value) {
         if (value == null) {
             return placeholder.group();
         }
-        if (placeholder.group(2) == null) {
-            return value;
-        }
-        return placeholder.group(value.equals("1") ? 2 : 3);
+        String text = value instanceof Collection<?> items
+                ? items.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                : value.toString();
+        return placeholder.group(2) == null ? text : placeholder.group(text.equals("1") ? 2 : 3);
     }
 }

@@ -43,10 +43,8 @@ final class SimulatedAddOns {
                                 "metadata", Map.of("name", addOn.name(), "namespace", NAMESPACE),
                                 "spec",
                                         Map.of(
-                                                "replicas",
-                                                replicas(addOn, cluster),
-                                                "selector",
-                                                Map.of("matchLabels", addOn.labels())),
+                                                "replicas", replicas(addOn, cluster),
+                                                "selector", Map.of("matchLabels", addOn.labels())),
                                 "status",
                                         Map.of(
                                                 "updatedReplicas",
@@ -83,21 +81,16 @@ final class SimulatedAddOns {
 
     private static LiveObject pendingPod(AddOn addOn, long index) {
         Map<String, String> unschedulable = Map.of(
-                "type",
-                "PodScheduled",
-                "status",
-                "False",
-                "reason",
-                "Unschedulable",
+                "type", "PodScheduled",
+                "status", "False",
+                "reason", "Unschedulable",
                 "message",
-                "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match pod topology spread constraints.");
+                        "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match pod topology spread constraints.");
         return new LiveObject(
                 new ObjectRef("v1", "Pod", NAMESPACE, addOn.name() + "-" + index),
                 Map.of(
-                        "metadata",
-                        Map.of("labels", addOn.labels()),
-                        "status",
-                        Map.of("phase", "Pending", "conditions", List.of(unschedulable))));
+                        "metadata", Map.of("labels", addOn.labels()),
+                        "status", Map.of("phase", "Pending", "conditions", List.of(unschedulable))));
     }
 
     /** Returns CoreDNS's Service, until an applied one replaces it. */

@@ -43,30 +43,21 @@ final class SimulatedControllers {
             int desired, ObjectRef ref, SimulatedCluster cluster, Instant now) {
         int ready = isReady(ref, cluster, now) && !cluster.pods().isBlockedByVolume(ref) ? desired : 0;
         return Map.of(
-                "observedGeneration",
-                Long.MAX_VALUE,
-                "replicas",
-                desired,
-                "updatedReplicas",
-                desired,
-                "readyReplicas",
-                ready,
-                "availableReplicas",
-                ready);
+                "observedGeneration", Long.MAX_VALUE,
+                "replicas", desired,
+                "updatedReplicas", desired,
+                "readyReplicas", ready,
+                "availableReplicas", ready);
     }
 
     private static Map<String, Object> daemonSetStatus(
             int desired, ObjectRef ref, SimulatedCluster cluster, Instant now) {
         int ready = isReady(ref, cluster, now) ? desired : 0;
         return Map.of(
-                "observedGeneration",
-                Long.MAX_VALUE,
-                "desiredNumberScheduled",
-                desired,
-                "updatedNumberScheduled",
-                desired,
-                "numberReady",
-                ready);
+                "observedGeneration", Long.MAX_VALUE,
+                "desiredNumberScheduled", desired,
+                "updatedNumberScheduled", desired,
+                "numberReady", ready);
     }
 
     /** MetalLB assigns the IP address requested in the annotation once a pool exists. */

@@ -63,12 +63,9 @@ final class SimulatedImageRegistry {
                 Map.of(
                         "metadata",
                         Map.of(
-                                "name",
-                                pod.name(),
-                                "namespace",
-                                pod.namespace(),
-                                "labels",
-                                workload.stringMap("spec", "selector", "matchLabels")),
+                                "name", pod.name(),
+                                "namespace", pod.namespace(),
+                                "labels", workload.stringMap("spec", "selector", "matchLabels")),
                         "spec",
                         Map.of("nodeName", "node2", "containers", List.of(Map.of("name", name, "image", image))),
                         "status",

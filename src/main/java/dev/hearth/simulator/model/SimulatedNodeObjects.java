@@ -68,12 +68,9 @@ final class SimulatedNodeObjects {
     /** Creates the Secret in which k3s stores a hash of the node password (docs/facts.md, k3s: joining). */
     void register(SimulatedNode node, Instant now) {
         KubernetesManifest secret = YamlDocuments.toManifest(Map.of(
-                "apiVersion",
-                "v1",
-                "kind",
-                "Secret",
-                "metadata",
-                Map.of("name", passwordSecret(node.name()).name(), "namespace", "kube-system")));
+                "apiVersion", "v1",
+                "kind", "Secret",
+                "metadata", Map.of("name", passwordSecret(node.name()).name(), "namespace", "kube-system")));
         cluster.objectStore().forceApply(secret, "k3s", now);
     }
 
@@ -98,26 +95,25 @@ final class SimulatedNodeObjects {
     private LiveObject toLiveObject(KubernetesNode node) {
         List<Map<String, Object>> conditions = node.conditions().entrySet().stream()
                 .<Map<String, Object>>map(each -> Map.of(
-                        "type",
-                        each.getKey(),
-                        "status",
-                        each.getValue(),
-                        "lastTransitionTime",
-                        cluster.lastHeartbeat(node.name()).toString()))
+                        "type", each.getKey(),
+                        "status", each.getValue(),
+                        "lastTransitionTime", cluster.lastHeartbeat(node.name()).toString()))
                 .toList();
         return new LiveObject(
                 new ObjectRef("v1", "Node", "", node.name()),
                 Map.of(
-                        "apiVersion",
-                        "v1",
-                        "kind",
-                        "Node",
+                        "apiVersion", "v1",
+                        "kind", "Node",
                         "metadata",
-                        Map.of("name", node.name(), "labels", node.labels(), "annotations", annotations(node.name())),
-                        "spec",
-                        Map.of("unschedulable", !isSchedulable(node.name())),
-                        "status",
-                        Map.of("conditions", conditions, "capacity", Map.of("cpu", "4"))));
+                                Map.of(
+                                        "name",
+                                        node.name(),
+                                        "labels",
+                                        node.labels(),
+                                        "annotations",
+                                        annotations(node.name())),
+                        "spec", Map.of("unschedulable", !isSchedulable(node.name())),
+                        "status", Map.of("conditions", conditions, "capacity", Map.of("cpu", "4"))));
     }
 
     void setAnnotations(String name, Map<String, String> annotations) {

@@ -38,11 +38,8 @@ final class SimulatedServiceLb {
                 DAEMON_SET.kind(),
                 "metadata",
                 Map.of(
-                        "name",
-                        DAEMON_SET.name(),
-                        "namespace",
-                        DAEMON_SET.namespace(),
-                        "labels",
-                        Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
+                        "name", DAEMON_SET.name(),
+                        "namespace", DAEMON_SET.namespace(),
+                        "labels", Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
     }
 }

@@ -89,14 +89,10 @@ final class SimulatedVolumes {
                 cluster.objectStore()
                         .patch(
                                 YamlDocuments.toManifest(Map.of(
-                                        "apiVersion",
-                                        claim.apiVersion(),
-                                        "kind",
-                                        claim.kind(),
-                                        "metadata",
-                                        Map.of("name", claim.name(), "namespace", claim.namespace()),
-                                        "spec",
-                                        Map.of("volumeName", name))),
+                                        "apiVersion", claim.apiVersion(),
+                                        "kind", claim.kind(),
+                                        "metadata", Map.of("name", claim.name(), "namespace", claim.namespace()),
+                                        "spec", Map.of("volumeName", name))),
                                 now);
             }
         }

@@ -120,7 +120,7 @@ public final class AccessCards {
     }
 
     private Node dnsRow(PlatformSpec platform, Ipv4 ingress, WebUiLinks webUis) {
-        Map<String, String> record = Map.of("name", platform.wildcard(), "address", ingress.toString());
+        Map<String, ?> record = Map.of("name", platform.wildcard(), "address", ingress);
         ChecklistRow row = new ChecklistRow("done-dns", texts.get("done.dns"), texts);
         row.addButton("dns-check", "dns.check", () -> model.setUpDns(false));
         Button create = row.addButton("dns-create", "dns.create", () -> model.setUpDns(true));
@@ -162,7 +162,7 @@ public final class AccessCards {
                 state -> row.show(
                         false,
                         state.value()
-                                .map(file -> texts.get("done.ca.saved", Map.of("file", file.toString())))
+                                .map(file -> texts.get("done.ca.saved", Map.of("file", file)))
                                 .orElseGet(() -> texts.get(state.loading() ? "done.ca.saving" : "done.ca.why")),
                         state.problem().stream().toList()));
         return row;
@@ -177,12 +177,9 @@ public final class AccessCards {
                 note(texts.get(
                         spec.apiNode().isPresent() ? "done.context.own" : "done.context",
                         Map.of(
-                                "context",
-                                spec.name(),
-                                "node",
-                                spec.apiNode().map(NodeSpec::name).orElse(""),
-                                "address",
-                                spec.addresses().vip().toString()))),
+                                "context", spec.name(),
+                                "node", spec.apiNode().map(NodeSpec::name).orElse(""),
+                                "address", spec.addresses().vip()))),
                 file);
         watch(model.kubeconfigProperty(), state -> {
             Optional<AccessViewModel.Kubeconfig> found = state.value();
@@ -193,14 +190,12 @@ public final class AccessCards {
                     texts.get(
                             backup.isPresent() ? "done.merged.backup" : merged ? "done.merged" : "done.merge.offer",
                             Map.of(
-                                    "context",
-                                    spec.name(),
-                                    "file",
-                                    model.userKubeconfig().toString(),
+                                    "context", spec.name(),
+                                    "file", model.userKubeconfig(),
                                     "backup",
-                                    backup.map(Path::getFileName)
-                                            .map(Path::toString)
-                                            .orElse(""))),
+                                            backup.map(Path::getFileName)
+                                                    .map(Path::toString)
+                                                    .orElse(""))),
                     state.problem().stream().toList());
             merge.setVisible(!merged);
             found.ifPresent(kubeconfig -> file.getChildren()

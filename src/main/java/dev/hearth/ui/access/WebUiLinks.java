@@ -94,7 +94,7 @@ public record WebUiLinks(List<Link> links, boolean privateCa) {
                         "domain",
                         platform.domain(),
                         "address",
-                        address.toString(),
+                        address,
                         "file",
                         os.startsWith("Windows") ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts"));
     }

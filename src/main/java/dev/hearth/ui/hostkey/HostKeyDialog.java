@@ -148,12 +148,9 @@ public final class HostKeyDialog {
         fingerprint.setAccessibleText(texts.get(
                 "host-key.fingerprint",
                 Map.of(
-                        "node",
-                        name(unknown),
-                        "host",
-                        unknown.access().host(),
-                        "type",
-                        unknown.key().type())));
+                        "node", name(unknown),
+                        "host", unknown.access().host(),
+                        "type", unknown.key().type())));
         return fingerprint;
     }
 

@@ -65,9 +65,7 @@ public final class EventLogFormatter {
             case RunEvent.StepVerifying e -> Optional.empty();
             case RunEvent.RunStarted e ->
                 Optional.of(labels.texts()
-                        .get(
-                                "run.log.started",
-                                Map.of("count", Integer.toString(e.steps().size()))));
+                        .get("run.log.started", Map.of("count", e.steps().size())));
             case RunEvent.CancelRequested e ->
                 Optional.of(labels.texts()
                         .get("run.phase." + (e.cancel() == RunEvent.CancelMode.NOW ? "stopping" : "finishing")));

@@ -36,7 +36,7 @@ final class PageProblemsMenuButton extends MenuButton {
     /** Updates the menu, which is hidden while there are no problems. */
     void show(List<Problem> problems) {
         boolean blocking = problems.stream().anyMatch(Problem::isBlocking);
-        setText(texts.get("footer.problems", Map.of("count", String.valueOf(problems.size()))));
+        setText(texts.get("footer.problems", Map.of("count", problems.size())));
         String style = blocking ? "h-failed" : "h-warn";
         getStyleClass().removeAll("h-failed", "h-warn");
         getStyleClass().add(style);

@@ -49,8 +49,7 @@ final class PracticeMenu extends MenuButton {
                 activeFaults == 0
                         ? texts.get("practice")
                         : texts.get(
-                                activeFaults == 1 ? "practice.one" : "practice.many",
-                                Map.of("count", String.valueOf(activeFaults))));
+                                activeFaults == 1 ? "practice.one" : "practice.many", Map.of("count", activeFaults)));
         setAccessibleText(getText().replace("_", ""));
         setGraphic(activeFaults == 0 ? Icon.PRACTICE.create() : Icon.WARNING.create("h-warn"));
     }

@@ -53,7 +53,7 @@ final class SimulationSpeedMenu {
         LazyTooltip.install(button, button::getAccessibleText);
         button.getItems().setAll(items(id));
         factor.subscribe(current -> {
-            button.setText(texts.get("practice.speed.short", Map.of("factor", String.valueOf(current.intValue()))));
+            button.setText(texts.get("practice.speed.short", Map.of("factor", current.intValue())));
             button.setAccessibleText(texts.get("practice.speed").replace("_", "") + ": " + label(current.intValue()));
         });
         return button;
@@ -75,7 +75,6 @@ final class SimulationSpeedMenu {
 
     private String label(int multiplier) {
         return texts.get(
-                multiplier == 1 ? "practice.speed.real" : "practice.speed.faster",
-                Map.of("factor", String.valueOf(multiplier)));
+                multiplier == 1 ? "practice.speed.real" : "practice.speed.faster", Map.of("factor", multiplier));
     }
 }

@@ -56,7 +56,7 @@ final class DnsCredentialTestPane extends TestResultPane {
                     "h-running",
                     texts.get(
                             state.observations().isEmpty() ? "dns-test.creating" : "dns-test.running",
-                            Map.of("seconds", String.valueOf(state.elapsed().toSeconds()))));
+                            Map.of("seconds", state.elapsed().toSeconds())));
             state.observations().forEach(server -> getChildren().add(nameServerRow(server, true)));
         } else if (!model.isResultCurrent()) {
             showStatus(Icon.STALE, "h-warn", texts.get("dns-test.stale"));
@@ -72,7 +72,7 @@ final class DnsCredentialTestPane extends TestResultPane {
     private void showSuccess(Result result) {
         String text = texts.get("dns-test.passed", Map.of("zone", result.zone().name()));
         if (result.leftovers() > 0) {
-            text += " " + texts.get("dns-test.leftovers", Map.of("count", String.valueOf(result.leftovers())));
+            text += " " + texts.get("dns-test.leftovers", Map.of("count", result.leftovers()));
         }
         showStatus(Icon.OK, "h-done", text);
         Optional.ofNullable(result.splitHorizon())

@@ -91,7 +91,7 @@ final class ExternalServicesCard extends VBox {
         port.setMinWidth(PORT_WIDTH);
         CheckBox tls = new CheckBox(texts.get("services.https"));
         tls.setId("services-scheme-" + index);
-        tls.setAccessibleText(texts.get("services.https.of", Map.of("number", String.valueOf(index + 1))));
+        tls.setAccessibleText(texts.get("services.https.of", Map.of("number", index + 1)));
         Buttons.withHelp(tls, texts.get("help.services-https"));
         tls.setMinWidth(USE_PREF_SIZE);
         schemeSubscriptions = schemeSubscriptions.and(
@@ -106,7 +106,7 @@ final class ExternalServicesCard extends VBox {
                         Styles.FLAT,
                         Styles.BUTTON_ICON),
                 texts.get("help.remove-service"));
-        remove.setAccessibleText(texts.get("services.remove", Map.of("number", String.valueOf(index + 1))));
+        remove.setAccessibleText(texts.get("services.remove", Map.of("number", index + 1)));
         HBox rowBox = new HBox(8, name, address, port, tls, remove);
         rowBox.setAlignment(Pos.CENTER_LEFT);
         return rowBox;

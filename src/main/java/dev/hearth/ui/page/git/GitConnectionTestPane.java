@@ -67,7 +67,7 @@ final class GitConnectionTestPane extends TestResultPane {
                 "git.contents." + EnumIds.of(contents.ownership(page.clusterName())),
                 Map.of(
                         "branch", contents.branch(),
-                        "count", String.valueOf(contents.files().size()),
+                        "count", contents.files().size(),
                         "files", RepositoryContents.abbreviate(contents.files()),
                         "owner", contents.writtenFor().orElse("")));
         if (!contents.needsUserDecision(page.clusterName())) {

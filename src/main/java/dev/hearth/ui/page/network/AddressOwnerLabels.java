@@ -50,7 +50,7 @@ final class AddressOwnerLabels implements SubnetMapLabels {
         String ownerText = owners.isEmpty()
                 ? unownedLabel(scan.occupancy().getValue().findDevice(address))
                 : String.join(", ", owners.stream().map(this::ownerPhrase).toList());
-        String cell = texts.get("map.cell", Map.of("address", address.toString(), "owners", ownerText));
+        String cell = texts.get("map.cell", Map.of("address", address, "owners", ownerText));
         return scan.occupancy()
                 .getValue()
                 .findDevice(address)
@@ -91,11 +91,8 @@ final class AddressOwnerLabels implements SubnetMapLabels {
         return texts.get(
                 "conflict." + conflict.code().id(),
                 Map.of(
-                        "owner",
-                        ownerPhrase(conflict.owner()),
-                        "other",
-                        ownerPhrase(conflict.other()),
-                        "addresses",
-                        conflict.addresses().toString()));
+                        "owner", ownerPhrase(conflict.owner()),
+                        "other", ownerPhrase(conflict.other()),
+                        "addresses", conflict.addresses()));
     }
 }

@@ -156,9 +156,9 @@ final class AddressPlanStatus extends VBox {
                                 "network.router." + adviceKey(plan, advice),
                                 Map.of(
                                         "first",
-                                        advice.recommended().first().toString(),
+                                        advice.recommended().first(),
                                         "last",
-                                        advice.recommended().last().toString()))));
+                                        advice.recommended().last()))));
     }
 
     /**

@@ -73,7 +73,7 @@ final class NetworkScanControls {
                 state.isScanning()
                         ? texts.get(
                                 state.done() < state.total() ? "scan.running" : "scan.identifying",
-                                Map.of("done", String.valueOf(state.done()), "of", String.valueOf(state.total())))
+                                Map.of("done", state.done(), "of", state.total()))
                         : state.lastScan()
                                 .map(at -> lastScanText(at, count))
                                 .orElse(

@@ -39,12 +39,9 @@ import javafx.beans.value.ObservableValue;
  */
 public final class NetworkScanViewModel {
     private static final Map<AddressOwner, String> FIELD_BY_OWNER = Map.of(
-            AddressOwner.VIP,
-            "network.vip",
-            AddressOwner.POOL,
-            "network.pool",
-            AddressOwner.TRAEFIK,
-            "network.traefik");
+            AddressOwner.VIP, "network.vip",
+            AddressOwner.POOL, "network.pool",
+            AddressOwner.TRAEFIK, "network.traefik");
     private static final List<AddressOwner> ORDER = List.of(AddressOwner.VIP, AddressOwner.TRAEFIK, AddressOwner.POOL);
 
     private final PageContext context;

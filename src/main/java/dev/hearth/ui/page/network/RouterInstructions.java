@@ -49,16 +49,11 @@ final class RouterInstructions {
     }
 
     private String rangeLine(RouterType router, AddressRange dhcpRange, AddressClaims claims) {
-        Map<String, String> numbers = Map.of(
-                "first",
-                dhcpRange.first().toString(),
-                "last",
-                dhcpRange.last().toString(),
-                "count",
-                String.valueOf(dhcpRange.size()),
-                "start",
-                String.valueOf(
-                        dhcpRange.first().bits() - claims.subnet().first().bits()));
+        Map<String, ?> numbers = Map.of(
+                "first", dhcpRange.first(),
+                "last", dhcpRange.last(),
+                "count", dhcpRange.size(),
+                "start", dhcpRange.first().bits() - claims.subnet().first().bits());
         return texts.get("router." + router.id() + ".range", numbers);
     }
 

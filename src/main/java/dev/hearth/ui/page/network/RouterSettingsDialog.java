@@ -131,12 +131,11 @@ final class RouterSettingsDialog {
                                 RelativeTime.format(at, clock.instant(), texts), age -> new ArrayList<>())
                         .add(hostName(hosts)));
         List<String> sentences = new ArrayList<>();
-        byAge.forEach((age, hosts) ->
-                sentences.add(texts.get("router.checked", Map.of("age", age, "who", String.join(", ", hosts)))));
+        byAge.forEach((age, hosts) -> sentences.add(texts.get("router.checked", Map.of("age", age, "who", hosts))));
         List<String> unreported =
                 model.router().unreportedHosts().stream().map(this::hostName).toList();
         if (!sentences.isEmpty() && !unreported.isEmpty()) {
-            sentences.add(texts.get("router.no-data", Map.of("who", String.join(", ", unreported))));
+            sentences.add(texts.get("router.no-data", Map.of("who", unreported)));
         }
         sentences.add(texts.get("router.limits"));
         checkStatus.setText(String.join(" ", sentences));
@@ -154,21 +153,16 @@ final class RouterSettingsDialog {
         String workstation = Optional.ofNullable(inside.remove(NetworkScanResult.WORKSTATION))
                 .map(lease -> lease.address().toString())
                 .orElse("");
-        Map<String, String> values = Map.of(
-                "first",
-                range.first().toString(),
-                "last",
-                range.last().toString(),
-                "outside",
-                describeLeases(outside),
-                "inside",
-                describeLeases(inside),
-                "desktop",
-                workstation,
+        Map<String, ?> values = Map.of(
+                "first", range.first(),
+                "last", range.last(),
+                "outside", describeLeases(outside),
+                "inside", describeLeases(inside),
+                "desktop", workstation,
                 "servers",
-                DhcpLeaseHint.dhcpServers(occupancy).stream()
-                        .map(Ipv4::toString)
-                        .collect(Collectors.joining(", ")));
+                        DhcpLeaseHint.dhcpServers(occupancy).stream()
+                                .map(Ipv4::toString)
+                                .collect(Collectors.joining(", ")));
         Optional<Ipv4> gateway = model.claimsProperty()
                 .get()
                 .flatMap(claims -> claims.of(AddressOwner.GATEWAY))

@@ -143,8 +143,7 @@ final class SubnetMapCard extends VBox {
         claims.ifPresent(current -> bar.show(current, occupied));
         legend.show(claims, !responding.isEmpty());
         card.title()
-                .setText(claims.map(value -> texts.get(
-                                "map.title", Map.of("subnet", value.subnet().toString())))
+                .setText(claims.map(value -> texts.get("map.title", Map.of("subnet", value.subnet())))
                         .orElse(texts.get("map.title.none")));
         boolean tooLarge = claims.isPresent() && claims.get().subnet().prefix() < AddressMap.MIN_PREFIX;
         placeholder.setText(claims.isEmpty() ? texts.get("map.none") : tooLarge ? texts.get("map.large") : "");

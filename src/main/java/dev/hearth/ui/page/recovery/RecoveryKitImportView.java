@@ -113,10 +113,7 @@ public final class RecoveryKitImportView implements ImportMethodView {
                                         TIME.format(contents.createdAt()))),
                         "h-strong"),
                 new IconText(Icon.NODES, "h-accent", texts.get("kit-opening.nodes", Map.of("nodes", nodes))),
-                new IconText(
-                        Icon.LIST,
-                        "h-accent",
-                        texts.get("kit-opening.files", Map.of("files", String.join(", ", contents.files())))));
+                new IconText(Icon.LIST, "h-accent", texts.get("kit-opening.files", Map.of("files", contents.files()))));
         if (contents.spec().isEmpty()) {
             lines.getChildren().add(new IconText(Icon.NOT_CHECKED, "h-warn", texts.get("kit-opening.questions")));
         }

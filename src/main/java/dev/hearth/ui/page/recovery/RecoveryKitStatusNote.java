@@ -70,8 +70,6 @@ final class RecoveryKitStatusNote extends VBox {
     }
 
     private void addStatus(Icon icon, String style, String key, State state) {
-        getChildren()
-                .add(new IconText(
-                        icon, style, texts.get(key, Map.of("files", String.join(", ", state.files()))), "h-small"));
+        getChildren().add(new IconText(icon, style, texts.get(key, Map.of("files", state.files())), "h-small"));
     }
 }

@@ -79,8 +79,6 @@ final class AdvancedOptions extends VBox {
 
     static AsyncStatusRows exportStatus(String id, ObservableValue<AsyncValue.State<Path>> export, Texts texts) {
         return new AsyncStatusRows(id, texts.get("review.export.writing"), texts)
-                .bindTo(
-                        export,
-                        file -> Optional.of(texts.get("review.export.written", Map.of("file", file.toString()))));
+                .bindTo(export, file -> Optional.of(texts.get("review.export.written", Map.of("file", file))));
     }
 }

@@ -40,18 +40,14 @@ record DownloadEstimateText(ClusterSpec spec, Texts texts) {
         downloads.images().values().stream()
                 .flatMap(List::stream)
                 .forEach(pull -> lines.add("  " + pull.image() + ", "
-                        + texts.get(
-                                "review.images.pull",
-                                Map.of("size", size(pull.size()), "nodes", String.valueOf(pull.nodes())))));
+                        + texts.get("review.images.pull", Map.of("size", size(pull.size()), "nodes", pull.nodes()))));
         if (downloads.incomplete()) {
             lines.add(texts.get("review.images.more"));
         }
         if (!spec.sources().registries().isEmpty()) {
             lines.add(texts.get(
                     "review.images.mirrored",
-                    Map.of(
-                            "registries",
-                            String.join(", ", spec.sources().registries().keySet()))));
+                    Map.of("registries", spec.sources().registries().keySet())));
         }
         return String.join("\n", lines);
     }

@@ -49,7 +49,7 @@ final class RebootConsentBox extends VBox {
                             "h-warn",
                             texts.get(
                                     nodes.size() == 1 ? "review.restarts.one" : "review.restarts",
-                                    Map.of("nodes", String.join(", ", nodes)))));
+                                    Map.of("nodes", nodes))));
             nodes.forEach(node -> getChildren().add(createCheckBox(node)));
         }
         getChildren().stream()

@@ -84,7 +84,7 @@ final class ReviewGraph extends StackPane {
                 texts.get("review.card." + EnumIds.of(outlook)),
                 info.version().matches("\\d.*") ? "v" + info.version() : info.version(),
                 // A blank footer keeps the cards at their final height while the dry run is in progress.
-                count == 0 ? " " : texts.get("review.summary", Map.of("count", String.valueOf(count))),
+                count == 0 ? " " : texts.get("review.summary", Map.of("count", count)),
                 OptionalDouble.empty(),
                 nodes,
                 Set.of());

@@ -28,10 +28,10 @@ record ReviewHeadline(String title, String lead) {
         };
         Optional<DownloadEstimate> downloads =
                 model.downloadsProperty().getValue().value();
-        Map<String, String> values = Map.of(
+        Map<String, ?> values = Map.of(
                 "name", model.draft().name().strip(),
-                "count", String.valueOf(dryRun.count()),
-                "checked", String.valueOf(dryRun.probedCount()),
+                "count", dryRun.count(),
+                "checked", dryRun.probedCount(),
                 "steps",
                         state.prepared()
                                 .map(prepared -> String.valueOf(prepared.plan().size()))
@@ -61,6 +61,6 @@ record ReviewHeadline(String title, String lead) {
         long most = Math.ceilDiv(range.max().toSeconds(), MINUTE);
         return texts.get(
                 most <= 1 ? "review.time.short" : least >= most ? "review.time.about" : "review.time.range",
-                Map.of("least", String.valueOf(least), "most", String.valueOf(most)));
+                Map.of("least", least, "most", most));
     }
 }

@@ -106,13 +106,7 @@ public final class ReviewPage implements WizardPage {
                 !state.dryRun().problems().isEmpty()
                         ? "review.changes.known"
                         : downloads == 0 ? "review.changes.all" : "review.changes.with-downloads",
-                Map.of(
-                        "count",
-                        String.valueOf(count),
-                        "others",
-                        String.valueOf(count - downloads),
-                        "downloads",
-                        String.valueOf(downloads))));
+                Map.of("count", count, "others", count - downloads, "downloads", downloads)));
         rateLimits.setText(model.spec()
                 .map(ClusterSpec::platform)
                 .filter(platform -> platform.certificates() instanceof CertificateSource.Acme)

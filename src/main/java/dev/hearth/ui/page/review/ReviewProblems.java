@@ -53,7 +53,7 @@ final class ReviewProblems extends VBox {
         getChildren().setAll(views.stream().limit(1).toList());
         if (views.size() > 1) {
             VBox others = new VBox(8, views.stream().skip(1).toArray(Node[]::new));
-            String label = texts.get("review.problems.more", Map.of("count", String.valueOf(views.size() - 1)));
+            String label = texts.get("review.problems.more", Map.of("count", views.size() - 1));
             getChildren().addAll(new ExpandButton("review-problems-more", label, label, true, others), others);
         }
     }

@@ -146,9 +146,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     public ObservableValue<String> summary() {
         return state.map(current -> current.phase() == Phase.FINISHED && !current.isInconclusive()
                 ? context.texts()
-                        .get(
-                                "review.summary",
-                                Map.of("count", String.valueOf(current.dryRun().count())))
+                        .get("review.summary", Map.of("count", current.dryRun().count()))
                 : "");
     }
 
@@ -454,7 +452,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 : count == 0
                         ? "review.continue"
                         : purpose() == Purpose.RESUME ? "review.continue.left" : "review.apply";
-        return context.texts().get(key, Map.of("count", String.valueOf(count)));
+        return context.texts().get(key, Map.of("count", count));
     }
 
     /** What a run of the plan does to the cluster. */

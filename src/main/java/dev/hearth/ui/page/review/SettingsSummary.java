@@ -112,6 +112,6 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
     }
 
     private String line(String key, Object value) {
-        return texts.get("review.setting." + key, Map.of("value", value.toString()));
+        return texts.get("review.setting." + key, Map.of("value", value));
     }
 }

@@ -56,9 +56,7 @@ public final class DiagnosticsViewModel {
         try {
             SaveDiagnostics.Result result = diagnostics.save(draft, file);
             return Stream.concat(
-                            Stream.of(texts.get(
-                                            "diagnostics.saved",
-                                            Map.of("file", result.file().toString())) + " "
+                            Stream.of(texts.get("diagnostics.saved", Map.of("file", result.file())) + " "
                                     + texts.get("diagnostics.privacy")),
                             result.describeMissing(texts).stream())
                     .collect(Collectors.joining("\n"));

@@ -97,7 +97,7 @@ final class PhaseStrip extends VBox {
                                 "elapsed",
                                 elapsed,
                                 "minutes",
-                                String.valueOf(phase.expected().plusSeconds(30).toMinutes()))));
+                                phase.expected().plusSeconds(30).toMinutes())));
             } else {
                 boolean timed = state == ProgressState.INSTALLING
                         || state == ProgressState.UPDATING

@@ -58,9 +58,7 @@ final class RunPageLabels {
         } else if (phase == RunPhase.READY) {
             return texts.get(
                             isBuild(summary) ? "run.lead.built" : "run.lead.ready",
-                            Map.of(
-                                    "count", String.valueOf(sections.size()),
-                                    "duration", PlanLabels.formatDuration(summary.elapsed())))
+                            Map.of("count", sections.size(), "duration", PlanLabels.formatDuration(summary.elapsed())))
                     + rejoinWarning(summary.run(), texts);
         }
         return summary.current()
@@ -68,8 +66,8 @@ final class RunPageLabels {
                         ? texts.get(
                                 "run.lead.component",
                                 Map.of(
-                                        "number", String.valueOf(sections.indexOf(section) + 1),
-                                        "count", String.valueOf(sections.size()),
+                                        "number", sections.indexOf(section) + 1,
+                                        "count", sections.size(),
                                         "action", narrator.explanation(section)))
                         : narrator.explanation(section))
                 .orElse("");

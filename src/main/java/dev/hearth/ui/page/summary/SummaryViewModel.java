@@ -150,11 +150,11 @@ public final class SummaryViewModel implements PageModel {
 
     String leadText(BuildSummary result) {
         Duration duration = result.duration();
-        Map<String, String> values = Map.of(
-                "minutes", Long.toString(duration.toMinutes()),
-                "seconds", Integer.toString(duration.toSecondsPart()),
-                "passed", Long.toString(result.passedCount()),
-                "all", Integer.toString(result.verifications().size()));
+        Map<String, ?> values = Map.of(
+                "minutes", duration.toMinutes(),
+                "seconds", duration.toSecondsPart(),
+                "passed", result.passedCount(),
+                "all", result.verifications().size());
         String took = !result.ready() ? "done.stopped" : duration.toMinutes() == 0 ? "done.took.seconds" : "done.took";
         return texts.get(took, values) + " "
                 + texts.get(

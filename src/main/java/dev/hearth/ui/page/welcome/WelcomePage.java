@@ -215,7 +215,7 @@ public final class WelcomePage implements WizardPage {
     }
 
     private String nodeCountText(StoredCluster saved) {
-        return texts.get("nodes.summary", Map.of("count", String.valueOf(saved.nodeCount())));
+        return texts.get("nodes.summary", Map.of("count", saved.nodeCount()));
     }
 
     private static Label withFixedWidth(double width, Label label) {
@@ -295,12 +295,9 @@ public final class WelcomePage implements WizardPage {
                 texts.get(
                         "welcome.open." + (membersMissing ? "voting" : EnumIds.of(healthCheck.level())),
                         Map.of(
-                                "voting",
-                                String.valueOf(healthCheck.healthyMembers()),
-                                "servers",
-                                String.valueOf(healthCheck.servers()),
-                                "age",
-                                age(healthCheck.checkedAt()))),
+                                "voting", healthCheck.healthyMembers(),
+                                "servers", healthCheck.servers(),
+                                "age", age(healthCheck.checkedAt()))),
                 "h-state");
         state.setGraphic(HealthIcon.of(healthCheck.level()));
         return state;

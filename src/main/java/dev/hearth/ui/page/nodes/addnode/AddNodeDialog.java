@@ -252,7 +252,7 @@ public final class AddNodeDialog {
         Label joining = Labels.wrapping(
                 texts.get(
                         "add-node.joins." + EnumIds.of(node.role()),
-                        Map.of("node", node.name(), "address", node.address().toString())),
+                        Map.of("node", node.name(), "address", node.address())),
                 "h-title");
         joining.setId("add-node-joins");
         if (model.problemsProperty().getValue().isEmpty()) {
@@ -264,20 +264,17 @@ public final class AddNodeDialog {
                 ? texts.get(
                         "cli.add.firewall-rules",
                         Map.of(
-                                "rules",
-                                String.valueOf(firewallChanges.size()),
+                                "rules", firewallChanges.size(),
                                 "nodes",
-                                firewallChanges.stream()
-                                        .map(PlannedChange::target)
-                                        .distinct()
-                                        .collect(Collectors.joining(", "))))
+                                        firewallChanges.stream()
+                                                .map(PlannedChange::target)
+                                                .distinct()
+                                                .collect(Collectors.joining(", "))))
                 : texts.get(
                         "cli.add.others",
                         Map.of(
-                                "changes",
-                                String.valueOf(model.review().existingNodeChangeCount()),
-                                "nodes",
-                                model.review().existingNodeNames()));
+                                "changes", model.review().existingNodeChangeCount(),
+                                "nodes", model.review().existingNodeNames()));
         rows.getChildren()
                 .add(statusLabel(
                         onlyFirewallChanges

@@ -157,14 +157,10 @@ public final class ExistingClusterImportView implements ImportMethodView {
                 texts.get(
                         "adoption.network",
                         Map.of(
-                                "subnet",
-                                orNone(draft.network().subnet()),
-                                "gateway",
-                                orNone(draft.network().gateway()),
-                                "vip",
-                                orNone(draft.network().vip()),
-                                "pool",
-                                orNone(draft.network().pool())))));
+                                "subnet", orNone(draft.network().subnet()),
+                                "gateway", orNone(draft.network().gateway()),
+                                "vip", orNone(draft.network().vip()),
+                                "pool", orNone(draft.network().pool())))));
         boolean complete = result.spec().isPresent();
         lines.add(new IconText(
                 complete ? Icon.OK : Icon.NOT_CHECKED,

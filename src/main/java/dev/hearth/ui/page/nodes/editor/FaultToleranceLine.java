@@ -28,10 +28,8 @@ final class FaultToleranceLine extends Label {
                                     .get(
                                             "nodes.quorum",
                                             Map.of(
-                                                    "servers",
-                                                    String.valueOf(quorum.servers()),
-                                                    "tolerated",
-                                                    String.valueOf(quorum.faultTolerance())))
+                                                    "servers", quorum.servers(),
+                                                    "tolerated", quorum.faultTolerance()))
                             : QuorumText.of(quorum, model.context().texts()));
             setGraphic((good ? Icon.OK : Icon.WARNING).create(style));
             getStyleClass().setAll("label", "h-medium", style);

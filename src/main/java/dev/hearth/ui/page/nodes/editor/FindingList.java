@@ -144,7 +144,7 @@ final class FindingList extends VBox {
         } else if (model.isTyping()) {
             return texts.get("preflight.typing");
         } else if (passed(results) > 0) {
-            return texts.get("preflight.passed", Map.of("count", String.valueOf(passed(results))));
+            return texts.get("preflight.passed", Map.of("count", passed(results)));
         }
         boolean needsLogin = model.findMissingInput()
                 .map(Problem::field)
@@ -227,11 +227,8 @@ final class FindingList extends VBox {
         Problem problem = group.problem();
         String id = group.controlId();
         if (problem.code() == ProblemCode.SSH_HOST_KEY_UNKNOWN) {
-            Map<String, String> values = Map.of(
-                    "nodes",
-                    String.join(", ", group.nodes()),
-                    "count",
-                    String.valueOf(group.nodes().size()));
+            Map<String, ?> values =
+                    Map.of("nodes", group.nodes(), "count", group.nodes().size());
             return new ProblemView(
                             Severity.INFO,
                             texts.get("preflight.host-keys.title", values),

@@ -89,9 +89,8 @@ public final class HostPickerDialog {
                 .subscribe(state -> show(model.candidatesProperty().get()));
         model.candidatesProperty().subscribe(this::show);
         model.selectedProperty()
-                .subscribe(chosen -> addButton.setText(texts.get(
-                        chosen.isEmpty() ? "hosts.add.none" : "hosts.add",
-                        Map.of("count", String.valueOf(chosen.size())))));
+                .subscribe(chosen -> addButton.setText(
+                        texts.get(chosen.isEmpty() ? "hosts.add.none" : "hosts.add", Map.of("count", chosen.size()))));
         addButton
                 .disableProperty()
                 .bind(Bindings.createBooleanBinding(
@@ -113,7 +112,7 @@ public final class HostPickerDialog {
         model.problem().ifPresent(problem -> rows.add(ProblemView.of(problem, texts)));
         if (!model.unsupportedConfigLines().isEmpty()) {
             rows.add(Labels.wrapping(
-                    texts.get("hosts.unsupported", Map.of("lines", String.join(", ", model.unsupportedConfigLines()))),
+                    texts.get("hosts.unsupported", Map.of("lines", model.unsupportedConfigLines())),
                     "h-small",
                     "h-muted"));
         }
@@ -123,15 +122,11 @@ public final class HostPickerDialog {
     private String describeInvalidLines(List<SshHostList.InvalidLine> lines) {
         String shown = lines.stream()
                 .limit(MAX_INVALID_LINES)
-                .map(line -> texts.get(
-                        "hosts.invalid", Map.of("number", String.valueOf(line.number()), "line", line.text())))
+                .map(line -> texts.get("hosts.invalid", Map.of("number", line.number(), "line", line.text())))
                 .collect(Collectors.joining("\n"));
         return lines.size() <= MAX_INVALID_LINES
                 ? shown
-                : shown + "\n"
-                        + texts.get(
-                                "hosts.invalid.more",
-                                Map.of("count", String.valueOf(lines.size() - MAX_INVALID_LINES)));
+                : shown + "\n" + texts.get("hosts.invalid.more", Map.of("count", lines.size() - MAX_INVALID_LINES));
     }
 
     private CheckBox createCheckBox(Candidate candidate) {

@@ -95,13 +95,7 @@ public final class MachinePicker extends VBox {
             String key = discovery.scanning()
                     ? "nodes.lead.scanning"
                     : model.memberCount() > 0 ? "nodes.lead.other" : "nodes.lead";
-            String lead = texts.get(
-                    key,
-                    Map.of(
-                            "count",
-                            String.valueOf(found),
-                            "subnet",
-                            subnet.get().toString()));
+            String lead = texts.get(key, Map.of("count", found, "subnet", subnet.get()));
             return NetworkScanTargets.coversWholeSubnet(subnet.get()) ? lead : lead + " " + texts.get("scan.partial");
         });
     }

@@ -181,8 +181,7 @@ final class MachineTable extends VBox {
         }
 
         private void showStatus(CheckStatus checks) {
-            String text = texts.get(
-                    "nodes.status." + EnumIds.of(checks.kind()), Map.of("count", String.valueOf(checks.count())));
+            String text = texts.get("nodes.status." + EnumIds.of(checks.kind()), Map.of("count", checks.count()));
             if (!text.equals(status.getText())) {
                 status.setText(text);
                 switch (checks.kind()) {

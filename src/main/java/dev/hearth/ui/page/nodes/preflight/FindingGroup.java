@@ -132,7 +132,7 @@ public record FindingGroup(List<Finding> findings, List<Finding> consequences, R
                             "title",
                             nodes.getFirst() + merged.substring(names.length()),
                             "nodes",
-                            String.join(", ", nodes.subList(1, nodes.size()))));
+                            nodes.subList(1, nodes.size())));
         }
         return nodes.isEmpty() || merged.contains(names)
                 ? merged
