@@ -33,7 +33,7 @@ public final class AcmeRateLimitText {
         Optional<AcmeRateLimits> limits = AcmeRateLimits.of(acme.servers());
         // A certificate for the wildcard alone is issued again with the apex name.
         Optional<LocalizableMessage> existingCertificate = satisfiedEvidence
-                .apply(WellKnownStepIds.APEX_CERTIFICATE)
+                .apply(WellKnownStepIds.APEX_REQUEST)
                 .flatMap(_ -> satisfiedEvidence.apply(WellKnownStepIds.CERTIFICATE));
         if (existingCertificate.isPresent()) {
             String server = limits.isPresent()

@@ -4,7 +4,6 @@ package dev.hearth.provision;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.StepOrder;
-import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -16,7 +15,6 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.provision.argocd.ArgoCdSteps;
-import dev.hearth.provision.certmanager.CertManagerSteps;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.ImagePrePullSource;
@@ -173,13 +171,8 @@ public final class BootstrapPlanFactory {
                     new InstallContext(spec, releases, ports, services, edgesAfter(previous), steps, applications));
             steps.addAll(previous);
         }
-        List<Edge> kitEdges = new ArrayList<>(List.of(
-                Edge.hard(PlatformStepIds.CERTIFICATE, "accounts"),
-                Edge.ordering(PlatformStepIds.ARGO_CD_UI, "order")));
-        if (platform.certificates() instanceof CertificateSource.Acme acme) {
-            steps.add(CertManagerSteps.apexCheck(spec, platform, acme, ports));
-            kitEdges.add(Edge.ordering(PlatformStepIds.APEX_CERTIFICATE, "accounts"));
-        }
+        List<Edge> kitEdges = List.of(
+                Edge.hard(PlatformStepIds.CERTIFICATE, "accounts"), Edge.ordering(PlatformStepIds.ARGO_CD_UI, "order"));
         steps.add(RecoverySteps.completeKitStep(spec, platform, kitEdges, ports, storage));
         steps.add(new VerifyHealthStep(planned, steps, spec, releases, ports));
         return steps;

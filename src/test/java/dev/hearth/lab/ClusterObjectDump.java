@@ -60,6 +60,7 @@ final class ClusterObjectDump {
 
     /** Returns one line per object, sorted by kind, namespace and name. */
     static String of(Kubectl kubectl) throws IOException {
+        kubectl.awaitCertificatesReady();
         String resources = kubectl.run("api-resources", "--verbs=list", "-o", "name")
                 .lines()
                 .filter(resource -> !DEPRECATED_RESOURCES.contains(resource))

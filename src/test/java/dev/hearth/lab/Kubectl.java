@@ -70,6 +70,11 @@ record Kubectl(Path kubeconfig) {
         }));
     }
 
+    /** Waits until cert-manager has added the apex name, for which a build does not wait. */
+    void awaitCertificatesReady() {
+        run("wait", "certificates", "--all", "-A", "--for=condition=Ready", "--timeout=4m");
+    }
+
     private String applications(String template) {
         return run("-n", "argocd", "get", "applications", "-o", "jsonpath=" + template)
                 .strip();

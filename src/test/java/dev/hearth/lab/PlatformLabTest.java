@@ -57,6 +57,7 @@ class PlatformLabTest {
     @Test
     @Order(2)
     void reportsStuckRenewalAndRenewsThroughDelegatedChallenge() throws IOException {
+        kubectl.awaitCertificatesReady();
         List<String> permissions = SimulatedInternet.setRoute53Permissions(List.of());
         try {
             backdateWildcardCertificate();

@@ -183,21 +183,6 @@ class ComponentsIT {
         assertFalse(awaitedBy(plan, PlatformStepIds.ARGO_CD_UI).contains(PlatformStepIds.CERTIFICATE));
     }
 
-    @Test
-    void onlyAutomaticSyncAndFinalChecksWaitForApexName() throws Exception {
-        useAcme();
-        Plan plan = plan(Components.ALL, SimulatorFixtures.RELEASES);
-
-        assertEquals(
-                Set.of(
-                        PlatformStepIds.APEX_CERTIFICATE,
-                        PlatformStepIds.AUTO_SYNC,
-                        PlatformStepIds.GIT_SYNC_CHECK,
-                        PlatformStepIds.RECOVERY_KIT_COMPLETE,
-                        PlatformStepIds.HEALTH),
-                plan.withDependents(Set.of(PlatformStepIds.APEX_CERTIFICATE)));
-    }
-
     /** Returns the steps that must have succeeded before the given one starts. */
     private static Set<StepId> awaitedBy(Plan plan, StepId id) {
         Set<StepId> awaited = new HashSet<>(Set.of(id));

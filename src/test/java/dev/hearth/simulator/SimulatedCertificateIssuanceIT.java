@@ -3,6 +3,7 @@ package dev.hearth.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
@@ -10,8 +11,10 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -29,6 +32,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.Components;
+import dev.hearth.provision.certmanager.CertManagerComponent;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.CertManagerManifests;
 import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
@@ -44,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +68,7 @@ class SimulatedCertificateIssuanceIT {
 
     private SimulatedHomelab homelab;
     private final List<RunEvent> events = new CopyOnWriteArrayList<>();
+    private Consumer<RunEvent> onEvent = _ -> {};
 
     @BeforeEach
     void setUp() throws Exception {
@@ -166,6 +172,34 @@ class SimulatedCertificateIssuanceIT {
     }
 
     @Test
+    void neverWaitsForApexNameButReportsAndRestartsStuckOrder() throws Exception {
+        onEvent = event -> {
+            if (event instanceof RunEvent.StepDone done && done.step().equals(PlatformStepIds.CERTIFICATE)) {
+                homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, true);
+            }
+        };
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+        assertEquals(ComponentHealth.State.HEALTHY, certManagerHealth().state());
+        assertEquals(MessageKey.APEX_PENDING.of(), certManagerHealth().keyFigure());
+
+        homelab.clock().sleep(Duration.ofMinutes(11));
+        Problem stuck = certManagerHealth().problems().getFirst();
+        assertEquals(ProblemCode.APEX_NOT_ISSUED, stuck.code());
+        assertTrue(stuck.detail().contains("AccessDenied"), stuck::detail);
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        assertEquals(List.of("cluster/apex-request"), appliedSteps());
+
+        homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, false);
+        homelab.clock().sleep(Duration.ofMinutes(2));
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+        assertEquals(List.of(), certManagerHealth().problems());
+        assertNotEquals(MessageKey.APEX_PENDING.of(), certManagerHealth().keyFigure());
+    }
+
+    @Test
     void restoresCertificateFromRecoveryKitWhenRateLimited() throws Exception {
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         Path kitFile = Path.of(Objects.requireNonNull(spec(withRoute53()).platform())
@@ -176,11 +210,6 @@ class SimulatedCertificateIssuanceIT {
                         kitFile,
                         homelab.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow())
                 .orElseThrow();
-        String certificate = objects()
-                .get(TraefikManifests.CERTIFICATE)
-                .orElseThrow()
-                .text("data", "tls.crt")
-                .orElseThrow();
 
         setUp();
         homelab.setFault(SimulatedFault.ACME_RATE_LIMIT, true);
@@ -188,13 +217,12 @@ class SimulatedCertificateIssuanceIT {
         homelab.recoveryKits().write(Path.of("/media/stick/old.kit.age"), Secret.of("old"), kit);
         homelab.secrets().put(SecretRef.restorePassphrase(), Secret.of("old"));
         assertEquals(RunEvent.Outcome.READY, apply(withRestoredKit()), this::describeFailures);
-        assertEquals(
-                certificate,
-                objects()
-                        .get(TraefikManifests.CERTIFICATE)
-                        .orElseThrow()
-                        .text("data", "tls.crt")
-                        .orElseThrow());
+        String served = objects()
+                .get(TraefikManifests.CERTIFICATE)
+                .orElseThrow()
+                .text("data", "tls.crt")
+                .orElseThrow();
+        assertTrue(kit.values().stream().anyMatch(file -> file.revealText().contains(served)));
     }
 
     @Test
@@ -471,7 +499,15 @@ class SimulatedCertificateIssuanceIT {
                 ports(),
                 SimulatorFixtures.offClusterServices(homelab, clusterFolder));
         return new Engine(homelab.clock(), RunLimits.defaults())
-                .start(plan, mode, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
+                .start(
+                        plan,
+                        mode,
+                        new InMemoryJournal(),
+                        entry -> {
+                            events.add(entry.event());
+                            onEvent.accept(entry.event());
+                        },
+                        line -> {})
                 .await();
     }
 
@@ -496,6 +532,18 @@ class SimulatedCertificateIssuanceIT {
                 .run(NodeCommands.readFile("/etc/rancher/k3s/k3s.yaml"))
                 .stdout());
         return homelab.apis().open("192.168.5.200", kubeconfig);
+    }
+
+    private ComponentHealth certManagerHealth() throws Exception {
+        return new ClusterHealthCheck(
+                        List.of(new CertManagerComponent()),
+                        spec(withRoute53()),
+                        SimulatorFixtures.RELEASES,
+                        ports(),
+                        homelab.clock().now())
+                .check()
+                .components()
+                .getFirst();
     }
 
     private String issuer() throws Exception {

@@ -9,15 +9,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Estimates the rest of a build from the expected durations on its critical path and the pace so far. */
 final class TimeEstimator {
-    /** Steps that wait for DNS propagation or an ACME server, however fast the nodes are. */
-    private static final Set<String> EXTERNAL_WAITS = Set.of("staging-certificate", "apex-certificate");
-
     /** Counted as done at the expected pace, so that the first few steps do not swing the estimate. */
     private static final Duration DAMPING = Duration.ofSeconds(30);
 
@@ -95,8 +91,9 @@ final class TimeEstimator {
         return run.plan().info(step).expectedDuration();
     }
 
+    /** Returns whether the step waits for DNS propagation or an ACME server, however fast the nodes are. */
     private boolean waitsExternally(int step) {
-        return EXTERNAL_WAITS.contains(outline.name(step))
+        return outline.name(step).equals("staging-certificate")
                 || (outline.name(step).equals("certificate") && !outline.hasStep(WellKnownStepIds.PRIVATE_CA));
     }
 }

@@ -16,7 +16,7 @@ public final class WellKnownStepIds {
     public static final String DNS_TEST = "desktop/dns-rehearsal";
     public static final String STAGING_CERTIFICATE = "cluster/staging-certificate";
     public static final String CERTIFICATE = "cluster/certificate";
-    public static final String APEX_CERTIFICATE = "cluster/apex-certificate";
+    public static final String APEX_REQUEST = "cluster/apex-request";
     public static final String PRIVATE_CA = "cluster/private-ca";
     public static final String TRAEFIK_ADDRESS = "cluster/traefik-address";
     public static final String ROUTES = "cluster/routes";

@@ -173,6 +173,7 @@ public enum MessageKey {
     DNS_PROPAGATION("count", "total"),
     ISSUED_BY("certificate", "issuer"),
     VALID_UNTIL("date"),
+    APEX_PENDING,
     RENEWS_ON("date"),
     REVISION_AND_LIMIT("revision", "limit"),
     RENEWAL_OVERDUE("cause"),
@@ -191,7 +192,6 @@ public enum MessageKey {
     // Argo CD and Git
     APPLICATIONS_TO_APPLY("count"),
     APPLICATIONS_SYNCED("count"),
-    APPLICATIONS_HEALTHY("count"),
     AUTO_SYNC_DISABLED("count"),
     AUTO_SYNC_ENABLED("count"),
     NO_DIFF,

@@ -755,6 +755,7 @@ public enum ProblemCode {
     SEALED_SECRET_NOT_SYNCED,
     /** name, namespace, reason */
     WILDCARD_NOT_READY,
+    APEX_NOT_ISSUED,
     /** date */
     WILDCARD_RENEWAL_OVERDUE,
     /** date; code is "adopted" for an imported cluster */

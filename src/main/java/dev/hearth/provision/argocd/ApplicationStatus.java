@@ -58,10 +58,6 @@ public record ApplicationStatus(LiveObject application) {
                 .isPresent();
     }
 
-    boolean isHealthy() {
-        return health().equals("Healthy");
-    }
-
     String health() {
         return application.text("status", "health", "status").orElse("Unknown");
     }

@@ -176,11 +176,8 @@ public final class ArgoCdSteps {
         // Wait for every step that applies manifests, even if the recommended order is not enforced, because Argo CD
         // may take over only objects that already exist.
         prerequisites.addAll(treeBuilder.findStepsNotImpliedBy(prerequisites));
-        List<Edge> beforeAutoSync = new ArrayList<>(List.of(Edge.hard(PlatformStepIds.APPLICATIONS, "no-difference")));
         if (platform.certificates() instanceof CertificateSource.Acme) {
             prerequisites.add(PlatformStepIds.APEX_REQUEST);
-            // Argo CD reports an Application as Progressing while one of its certificates is being issued.
-            beforeAutoSync.add(Edge.hard(PlatformStepIds.APEX_CERTIFICATE, "apex"));
         }
         return List.of(
                 writeRepositoryStep(
@@ -206,7 +203,7 @@ public final class ArgoCdSteps {
                                 6,
                                 10,
                                 LocalizableMessage.verbatim("Application argocd/root"),
-                                beforeAutoSync.toArray(Edge[]::new)),
+                                Edge.hard(PlatformStepIds.APPLICATIONS, "no-difference")),
                         treeBuilder),
                 new VerifyGitSyncStep(
                         info(

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * <p>The step verifies that this restarts no pod: it records the running pods in the cluster beforehand and compares
  * them afterwards. Workloads that the user changed in Git are exempt, because Argo CD applies those changes at this
  * point.
+ *
+ * <p>Health is left to the final health check, because an Application is not Healthy while a certificate is reissued.
  */
 record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements Step {
     @Override
@@ -60,7 +62,7 @@ record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements 
                         found.isPresent() ? PlannedChange.Verb.CHANGE : PlannedChange.Verb.CREATE,
                         ArgoCdManifests.application(name).toString(),
                         "cluster"));
-            } else if (found.get().isSynced(Set.of()) && found.get().isHealthy()) {
+            } else if (found.get().isSynced(Set.of())) {
                 syncedCount++;
             } else if (ArgoCdManifests.hasAutoSync(found.get().application())) {
                 waiting.add(found.get().summary());
@@ -79,7 +81,7 @@ record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements 
         }
         return waiting.isEmpty()
                 ? ProbeResult.satisfied(LocalizableMessage.list(
-                        MessageKey.APPLICATIONS_HEALTHY.of(syncedCount),
+                        MessageKey.APPLICATIONS_SYNCED.of(syncedCount),
                         context.wasApplied() && snapshot.count() > 0
                                 ? MessageKey.PODS_NOT_RESTARTED.of(snapshot.count())
                                 : LocalizableMessage.EMPTY))

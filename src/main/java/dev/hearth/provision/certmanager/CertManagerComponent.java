@@ -83,9 +83,16 @@ public final class CertManagerComponent implements Component {
         }
         LiveObject certificate = found.get();
         List<Problem> problems = new ArrayList<>();
+        Optional<PendingApexName> apex =
+                PendingApexName.find(certificate, context.api().objects(), context.now());
+        apex.flatMap(pending -> pending.failure()
+                        .map(
+                                Problem.warning(ProblemCode.APEX_NOT_ISSUED, Map.of("domain", pending.name()))
+                                        ::withDetail))
+                .ifPresent(problems::add);
         certificate
                 .condition("Ready")
-                .filter(ready -> !ready.isTrue())
+                .filter(ready -> !ready.isTrue() && apex.isEmpty())
                 .ifPresent(
                         ready -> problems.add(wildcardNotReady(ready.reason()).withDetail(ready.message())));
         Optional<LocalDate> overdue = OverdueRenewalCheck.findExpiryIfOverdue(certificate, context.now());
@@ -101,7 +108,7 @@ public final class CertManagerComponent implements Component {
                         MessageKey.VALID_UNTIL.of(LocalDate.ofInstant(Instant.parse(notAfter), ZoneOffset.UTC)))
                 .orElse(LocalizableMessage.EMPTY);
         return new HealthFindings(
-                validity,
+                apex.isPresent() ? MessageKey.APEX_PENDING.of() : validity,
                 problems,
                 true,
                 overdue.isPresent() ? Map.of(ClusterHealth.CertificateKind.WILDCARD, overdue.get()) : Map.of());

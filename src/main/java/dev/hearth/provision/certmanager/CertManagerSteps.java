@@ -199,26 +199,6 @@ public final class CertManagerSteps {
         return steps;
     }
 
-    /**
-     * Returns the step that waits until the certificate covers the apex name. It belongs to the last component, like
-     * the final health check, so that no component waits for that challenge.
-     */
-    public static Step apexCheck(ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports) {
-        StepInfo info = StepInfos.onCluster(
-                PlatformStepIds.APEX_CERTIFICATE,
-                ComponentId.ARGO_CD.value(),
-                new RetryPolicy(
-                        LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
-                        POLL_INTERVAL,
-                        Duration.ofSeconds(3),
-                        Duration.ofMinutes(15),
-                        3),
-                List.of(
-                        Edge.hard(PlatformStepIds.APEX_REQUEST, "apex"),
-                        Edge.recommended(PlatformStepIds.ARGO_CD_UI, "apex")));
-        return new VerifyApexNameStep(info, acmeWildcard(platform, acme), platform.domain(), spec, ports);
-    }
-
     private static DesiredCertificate acmeWildcard(PlatformSpec platform, Acme acme) {
         return wildcard(
                 AcmeIssuerManifests.PRODUCTION,

@@ -140,6 +140,18 @@ record CertificateIssuanceStatus(
                         .anyMatch(createdAt -> createdAt.plus(MAX_DURATION).isAfter(now));
     }
 
+    /** Returns whether the last attempt failed, or the current one has taken too long. */
+    boolean isStuck(Instant now) {
+        return isInBackoff()
+                || certificate.text("status", "lastFailureTime").isPresent()
+                || requests.stream()
+                        .filter(request -> request.condition("Ready")
+                                .filter(LiveObject.Condition::isTrue)
+                                .isEmpty())
+                        .flatMap(request -> request.createdAt().stream())
+                        .anyMatch(createdAt -> createdAt.plus(MAX_DURATION).isBefore(now));
+    }
+
     private static LocalizableMessage describeChallenge(LiveObject challenge) {
         String wildcard =
                 challenge.text("spec", "wildcard").filter("true"::equals).isPresent() ? "*." : "";

@@ -34,7 +34,7 @@ import java.util.Set;
  * <p>A valid certificate is kept regardless of who requested it, because ACME servers enforce rate limits. A failed
  * issuance is restarted, because cert-manager itself backs off for an hour or more after a failure. A failed renewal is
  * restarted too, although the certificate stays Ready until it expires; its Secret is still served while the next
- * certificate is requested.
+ * certificate is requested. A missing apex name is left to {@link RequestApexNameStep}.
  */
 final class IssueCertificateStep implements Step, GitManifestSource, ScriptExportable {
     private final ApplyManifestsStep objects;
@@ -153,9 +153,13 @@ final class IssueCertificateStep implements Step, GitManifestSource, ScriptExpor
         Optional<CertificateIssuanceStatus> issuance = certificate.isPresent()
                 ? Optional.of(CertificateIssuanceStatus.of(certificate.get(), live))
                 : Optional.empty();
-        boolean failed = issuance.flatMap(CertificateIssuanceStatus::findFailure)
-                        .isPresent()
-                && findUnmetCondition(desired, live, false, context.now()).isPresent();
+        Optional<PendingApexName> apex = certificate.isPresent()
+                ? PendingApexName.find(certificate.get(), live, context.now())
+                : Optional.empty();
+        boolean failed = apex.flatMap(PendingApexName::failure).isPresent()
+                || (issuance.flatMap(CertificateIssuanceStatus::findFailure).isPresent()
+                        && findUnmetCondition(desired, live, false, context.now())
+                                .isPresent());
         boolean renewalOverdue = certificate
                         .flatMap(found -> OverdueRenewalCheck.findExpiryIfOverdue(found, context.now()))
                         .isPresent()
@@ -232,6 +236,9 @@ final class IssueCertificateStep implements Step, GitManifestSource, ScriptExpor
                     .filter(desired::isIssuedByThisIssuer)
                     .isPresent();
             return issued ? Optional.empty() : Optional.of(MessageKey.OTHER_ISSUER.of(desired.secret()));
+        }
+        if (PendingApexName.find(certificate.get(), objects, now).isPresent()) {
+            return Optional.empty();
         }
         CertificateIssuanceStatus issuance = CertificateIssuanceStatus.of(certificate.get(), objects);
         Optional<String> failure = issuance.findFailure();

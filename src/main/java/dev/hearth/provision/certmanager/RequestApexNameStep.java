@@ -31,12 +31,14 @@ import java.util.Optional;
  * Adds the apex name to a certificate that was first issued for the wildcard alone.
  *
  * <p>cert-manager solves the challenges of both names one after the other, because they share a DNS record, and each
- * takes a minute or more. Nothing that Hearth installs needs the apex name, so this step does not wait for it;
- * {@link VerifyApexNameStep} does. Traefik serves the first certificate until the second replaces it.
+ * takes a minute or more. Nothing that Hearth installs needs the apex name, so no step waits for it. Traefik serves the
+ * first certificate until the second replaces it. If the order fails, the health check reports that, and the next run
+ * restarts it.
  */
 final class RequestApexNameStep implements Step {
     private final StepInfo info;
     private final ApplyManifestsStep certificate;
+    private final IssueCertificateStep issuance;
     private final DesiredCertificate desired;
     private final ClusterSpec spec;
     private final StepPorts ports;
@@ -45,6 +47,7 @@ final class RequestApexNameStep implements Step {
         this.info = info;
         this.certificate = new ApplyManifestsStep(
                 info, context -> List.of(desired.manifests().getLast()), spec, ports);
+        this.issuance = new IssueCertificateStep(info, desired, spec, ports);
         this.desired = desired;
         this.spec = spec;
         this.ports = ports;
@@ -86,8 +89,18 @@ final class RequestApexNameStep implements Step {
             return ProbeResult.satisfied(MessageKey.NOT_FOUND.of(desired.certificate()));
         }
         if (!hasOnlyWildcard(found.get())) {
-            return ProbeResult.satisfied(
-                    LocalizableMessage.join(": ", desired.certificate(), String.join(", ", names(found.get()))));
+            Optional<PendingApexName> pending = PendingApexName.find(found.get(), objects(context), context.now());
+            Optional<String> failure = pending.flatMap(PendingApexName::failure);
+            LocalizableMessage summary = LocalizableMessage.join(
+                    ": ",
+                    desired.certificate(),
+                    pending.isPresent() ? MessageKey.APEX_PENDING.of() : String.join(", ", names(found.get())),
+                    failure);
+            return failure.isPresent()
+                            && !context.wasApplied()
+                            && certificate.findRemovedByUser(context).isEmpty()
+                    ? ProbeResult.needed(summary, ObjectChanges.create(desired.certificate()))
+                    : ProbeResult.satisfied(summary);
         }
         ProbeResult result = certificate.probe(context);
         // The missing name is the rest of the build, not drift.
@@ -98,7 +111,7 @@ final class RequestApexNameStep implements Step {
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        certificate.apply(context);
+        issuance.apply(context);
     }
 
     private boolean isFirstIssuance(KubernetesObjects objects) throws ProblemException, InterruptedException {

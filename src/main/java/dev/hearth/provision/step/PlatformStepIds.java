@@ -23,8 +23,7 @@ public final class PlatformStepIds {
     public static final StepId ACME_ACCOUNTS = StepId.of("cluster/acme-accounts");
     public static final StepId STAGING_CERTIFICATE = StepId.of(WellKnownStepIds.STAGING_CERTIFICATE);
     public static final StepId CERTIFICATE = StepId.of(WellKnownStepIds.CERTIFICATE);
-    public static final StepId APEX_REQUEST = StepId.of("cluster/apex-request");
-    public static final StepId APEX_CERTIFICATE = StepId.of(WellKnownStepIds.APEX_CERTIFICATE);
+    public static final StepId APEX_REQUEST = StepId.of(WellKnownStepIds.APEX_REQUEST);
     public static final StepId UNUSED_ISSUERS = StepId.of("cluster/left-behind");
     public static final StepId PRIVATE_CA = StepId.of(WellKnownStepIds.PRIVATE_CA);
 

@@ -55,8 +55,10 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
      */
     List<KubernetesManifest> objectsAt(
             Duration elapsed, Duration presentTime, boolean rateLimited, boolean forbidden, Instant now) {
+        Instant created = now.minus(elapsed);
         List<KubernetesManifest> objects = new ArrayList<>();
         objects.add(object(
+                created,
                 "CertificateRequest",
                 uid,
                 Map.of(),
@@ -66,6 +68,7 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
                                 "type", "Ready", "status", "False", "reason", "Pending", "message", "Waiting")))));
         if (rateLimited) {
             objects.add(object(
+                    created,
                     "Order",
                     uid + "/request",
                     Map.of(),
@@ -78,7 +81,7 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
                                     + RETRY_AFTER_FORMAT.format(now.plus(Duration.ofHours(20))))));
             return objects;
         }
-        objects.add(object("Order", uid + "/request", Map.of(), Map.of("state", "pending")));
+        objects.add(object(created, "Order", uid + "/request", Map.of(), Map.of("state", "pending")));
         boolean presented = !forbidden && elapsed.compareTo(presentTime) >= 0;
         String reason = forbidden
                 ? "failed to change record: AccessDenied: not authorized to perform: route53:ChangeResourceRecordSets"
@@ -87,6 +90,7 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
                                 + "\" not yet propagated"
                         : "";
         objects.add(object(
+                created,
                 "Challenge",
                 uid + "/order",
                 Map.of("dnsName", domain, "wildcard", true),
@@ -94,7 +98,8 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
         return objects;
     }
 
-    private KubernetesManifest object(String kind, String owner, Map<String, Object> spec, Map<String, Object> status) {
+    private KubernetesManifest object(
+            Instant created, String kind, String owner, Map<String, Object> spec, Map<String, Object> status) {
         String objectUid = switch (kind) {
             case "CertificateRequest" -> uid + "/request";
             case "Order" -> uid + "/order";
@@ -114,6 +119,8 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
                         ref.namespace(),
                         "uid",
                         objectUid,
+                        "creationTimestamp",
+                        created.toString(),
                         "ownerReferences",
                         List.of(Map.of("uid", owner))),
                 "spec",

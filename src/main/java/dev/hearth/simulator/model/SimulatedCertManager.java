@@ -92,7 +92,9 @@ final class SimulatedCertManager {
                 "observedGeneration",
                 object.generation());
         return Optional.of(
-                !isCertificate || !ready
+                !isCertificate
+                                || !cluster.objects()
+                                        .containsKey(tlsSecret(object, now).ref())
                         ? Map.of("conditions", List.of(condition))
                         : Map.of(
                                 "conditions",

@@ -61,7 +61,7 @@ class UserModifiedRepositoryTest {
                         .put("enabled", false));
         fixture.setApplicationStatus("traefik", STATUS.formatted("OutOfSync"));
         assertEquals(
-                "1 Application Synced/Healthy",
+                "1 Application Synced",
                 evidenceOf(fixture.run(autoSync)),
                 "a user who disables auto-sync syncs manually");
     }
