@@ -23,6 +23,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fixture.PreparedHomelab;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ abstract class AbstractCommandTest {
 
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
-    final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+    final PracticeAdapters adapters;
     String plan = "";
 
     /** Whether {@link #run} passes {@code --verbose} to the commands that run steps, so that tests see each step. */
@@ -60,7 +61,16 @@ abstract class AbstractCommandTest {
     /** If present, the problem with which access to the release files fails. */
     Optional<Problem> artifactsProblem = Optional.empty();
 
-    private final HearthCommand commands = createCommand();
+    private final HearthCommand commands;
+
+    AbstractCommandTest() {
+        this(PracticeAdapters.create(new FastForwardClock()));
+    }
+
+    private AbstractCommandTest(PracticeAdapters adapters) {
+        this.adapters = adapters;
+        commands = createCommand();
+    }
 
     @FunctionalInterface
     interface StartHook {
@@ -85,15 +95,37 @@ abstract class AbstractCommandTest {
         adapters.close();
     }
 
+    void startWithCluster(int nodes, String scope) throws Exception {
+        startWithCluster(adapters.initialDraft().nodes().subList(0, nodes), scope);
+    }
+
+    /**
+     * Replaces the homelab with a copy of one on which {@link #build} has run, which is much faster. Call it first,
+     * because it discards all earlier changes to the homelab.
+     */
+    void startWithCluster(List<ClusterDraft.Node> nodes, String scope) throws Exception {
+        PreparedHomelab.copyInto(adapters, List.of(nodes, scope), original -> {
+            AbstractCommandTest builder = new AbstractCommandTest(original) {};
+            builder.folder = Files.createTempDirectory(folder, "original");
+            builder.writeSecretsFile();
+            builder.build(nodes, scope);
+        });
+        writePlan(nodes, scope);
+    }
+
     void build(int nodes, String scope) throws Exception {
         build(adapters.initialDraft().nodes().subList(0, nodes), scope);
     }
 
     void build(List<ClusterDraft.Node> nodes, String scope) throws Exception {
+        writePlan(nodes, scope);
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+    }
+
+    private void writePlan(List<ClusterDraft.Node> nodes, String scope) throws Exception {
         ClusterDraft draft = adapters.initialDraft();
         adapters.planFiles()
                 .write(draft.withNodes(nodes).withPlatform(draft.platform().withScope(scope)), Path.of(plan));
-        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
     }
 
     /**

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class AdoptCommandIT extends AbstractCommandTest {
     @Test
     void recognizesClusterBuiltByHearthWhenNameMatches() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
         adapters.planFiles()
                 .write(
@@ -73,7 +73,7 @@ class AdoptCommandIT extends AbstractCommandTest {
      */
     @Test
     void monitorsAndExpandsClusterWithoutVip() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         api().objects().delete(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds"));
         String importedPlan = folder.resolve("mine.yaml").toString();
         assertEquals(
@@ -128,7 +128,7 @@ class AdoptCommandIT extends AbstractCommandTest {
      */
     @Test
     void doesNotReconfigureRemainingServersOfImportedCluster() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
         ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(
                         adapters.planFiles().read(Path.of(plan)).draft())

@@ -77,7 +77,7 @@ class AppCareIT extends AbstractCommandTest {
 
     @Test
     void doesNotCallAppHealthyWhileIngressIsUnreachable() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         apply(NOTES);
         adapters.homelab().clock().sleep(Duration.ofSeconds(20));
         assertEquals("healthy", notesState());
@@ -136,7 +136,7 @@ class AppCareIT extends AbstractCommandTest {
 
     @Test
     void treatsNodeThatUserCordonedAsOrdinaryState() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         cordonAsUser("node3");
 
         assertEquals("cordoned", status(ExitCodes.OK).at("/nodes/2/state").asText());
@@ -197,7 +197,7 @@ class AppCareIT extends AbstractCommandTest {
 
     @Test
     void namesVolumesThatAreNewerThanSnapshot() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
         String snapshot = adapters.useCases()
                 .manageSnapshots()
@@ -258,7 +258,7 @@ class AppCareIT extends AbstractCommandTest {
 
     @Test
     void refusesRestartThatWouldLoseQuorumOrNamesNoNode() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(ExitCodes.USAGE, run("restart-node", plan), this::output);
         assertEquals(ExitCodes.FINDINGS, run("restart-node", plan, "node9"), this::output);
         adapters.homelab().setFault(SimulatedFault.NODE_OFFLINE, true);
@@ -307,7 +307,7 @@ class AppCareIT extends AbstractCommandTest {
     }
 
     private void buildWithNotes() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         deployNotes();
     }
 

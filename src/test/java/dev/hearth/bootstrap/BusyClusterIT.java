@@ -39,7 +39,7 @@ class BusyClusterIT extends AbstractCommandTest {
 
     @Test
     void revertsAddedNodeWhenClusterIsLocked() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         Files.writeString(Path.of(plan), "# the rack in the cellar\n" + Files.readString(Path.of(plan)));
         String before = Files.readString(Path.of(plan));
         ClusterDraft stored = adapters.clusters().load("practice");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 class ChangedNodeIpsIT extends AbstractCommandTest {
     @Test
     void clusterResetRecoversAfterIpAddressesChange() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         assertEquals(
                 ExitCodes.OK,
                 run(

@@ -16,7 +16,7 @@ class CommandAliasIT extends AbstractCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"failover-test", "drill"})
     void runsFailoverTestUnderCommandNameAndAlias(String command) throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(ExitCodes.OK, run(command, plan, "--json"), this::output);
         assertTrue(out.toString().contains("cluster/failover"), this::output);
     }

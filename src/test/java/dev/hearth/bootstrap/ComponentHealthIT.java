@@ -40,7 +40,7 @@ class ComponentHealthIT extends AbstractCommandTest {
 
     @Test
     void namesEachBrokenComponentAndNoOther() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         assertStatus(ExitCodes.OK, Map.of(), "3/3 nodes available", "VIP 192.168.5.200 on node", "valid until");
         assertEquals(7, reportedComponents().size());
         reportedComponents()
@@ -196,7 +196,7 @@ class ComponentHealthIT extends AbstractCommandTest {
 
     @Test
     void failsRepairWithCauseOfFaultThatDryRunDoesNotCountAsDrift() throws Exception {
-        build(1, "platform");
+        startWithCluster(1, "platform");
         ObjectRef metrics = new ObjectRef("apps/v1", "Deployment", "kube-system", "metrics-server");
         crashLoop(metrics);
         api().objects().uncordon("node1");
@@ -216,7 +216,7 @@ class ComponentHealthIT extends AbstractCommandTest {
 
     @Test
     void listsWarningsWithoutChangingExitCode() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         delete(CoreDnsManifests.AUTOSCALER);
         assertStatus(
                 ExitCodes.OK,
@@ -230,7 +230,7 @@ class ComponentHealthIT extends AbstractCommandTest {
 
     @Test
     void toleratesStartingPodsForTwoMinutes() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         Map<String, Object> creating = Map.of("state", Map.of("waiting", Map.of("reason", "ContainerCreating")));
         stopPods(new ObjectRef("apps/v1", "Deployment", "kube-system", "metrics-server"), creating);
         assertStatus(ExitCodes.OK, Map.of(), "all health checks passed");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class DegradedServerCommandsIT extends AbstractCommandTest {
     @Test
     void statusAndFirstRepairNameFullDiskWithoutRestartingK3s() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setFault(SimulatedFault.ETCD_DISK_FULL, true);
         adapters.homelab().clock().sleep(Duration.ofSeconds(5));
 
@@ -42,7 +42,7 @@ class DegradedServerCommandsIT extends AbstractCommandTest {
 
     @Test
     void removeNodeDeletesPerServerKubeVipDaemonSetWithoutLeavingDrift() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         LiveObject shared =
                 api().objects().get(KubeVipSettingsReader.DAEMON_SET).orElseThrow();
         for (KubernetesManifest manifest : RunningKubeVip.manifests(

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosticsCommandIT extends AbstractCommandTest {
     @Test
     void collectsFromNodesAndClusterWithoutPlantedSecrets() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         NodeClient shell = new NodeClient("node1", adapters.hosts().connect(node(1).access()));
         String clusterPassword =
                 K3sTokens.password(shell.readFile(K3sPaths.TOKEN).orElseThrow().strip());
@@ -104,7 +104,7 @@ class DiagnosticsCommandIT extends AbstractCommandTest {
 
     @Test
     void savesWhatIsReachableWhenClusterIsDown() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         adapters.homelab().setPower("node1", false);
 
         assertEquals(ExitCodes.OK, saveDiagnostics(), this::output);

@@ -98,7 +98,7 @@ class FirstAppCommandIT extends AbstractCommandTest {
 
     @Test
     void explainsWhatControlPlaneWithoutComponentsLacks() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         String secret = Files.writeString(folder.resolve("secret.yaml"), SECRET).toString();
 
         assertEquals(ExitCodes.FINDINGS, run("example-app", plan, "--json"), this::output);

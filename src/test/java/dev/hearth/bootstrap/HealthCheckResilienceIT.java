@@ -43,7 +43,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
     /** Observed on a busy machine: all three servers responded, but the VIP responded slightly late. */
     @Test
     void toleratesOneTimeout() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(
                 ClusterHealth.Level.HEALTHY,
                 checkHealth(1, ProblemCode.API_UNREACHABLE).level(true));
@@ -56,7 +56,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
      */
     @Test
     void treatsApiThatRejectsRequestAsReachable() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         remainingPingFailures = 1;
         ClusterHealth health = checkHealth(99, ProblemCode.API_CERTIFICATE);
         assertTrue(health.apiReachable());
@@ -72,7 +72,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
      */
     @Test
     void ignoresIngressIpWhenPlanHasNoPlatform() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
         ClusterDraft.Network lan = built.network();
         adapters.planFiles()
@@ -95,7 +95,7 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
     @Test
     @Timeout(60)
     void reportsLostQuorumWhileSurvivorHangs() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         ClusterSpec spec = ClusterDraftValidator.validate(
                         adapters.planFiles().read(Path.of(plan)).draft())
                 .spec();

@@ -83,7 +83,7 @@ class K3sSettingsIT extends AbstractCommandTest {
 
     @Test
     void existingClusterGainsResolvConfAndSaysWhatItRemoves() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         simulated(1).addFacts("net.search=lan", "net.search=office.example", "net.wildcard=lan");
         writeConfig(1, config(1) + "debug: true\n");
         verbose = false;

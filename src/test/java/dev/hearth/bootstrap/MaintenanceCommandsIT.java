@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void removesServerCompletelyAndRejectsSecondRemoval() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         Files.writeString(
                 Path.of(plan),
                 "# the rack in the cellar\n" + Files.readString(Path.of(plan))
@@ -76,7 +76,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void staysHealthyAfterRemovingFirstServerHoldingVip() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals("node1", vipHolder());
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node1", "--confirm", "node1", "--accept-quorum"), this::output);
@@ -89,7 +89,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void removesOneOfTwoServersButNotTheLast() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node1", "--confirm", "node1", "--accept-quorum"), this::output);
         assertEquals(List.of("node2"), nodeNames());
@@ -104,7 +104,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void removesDeadServerButRefusesRemovalThatLosesQuorum() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setPower("node2", false);
         assertEquals(
                 ExitCodes.FINDINGS,
@@ -119,7 +119,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void uncordonsNodeAfterAbortedRemoval() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         api().objects().cordon("node3");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(out.toString().contains("unfinished removal or restart: node3"), this::output);
@@ -128,7 +128,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void completesConsecutiveRemovalsWhileServerIsOffline() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
@@ -154,7 +154,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 new java.util.ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(new dev.hearth.domain.cluster.ClusterDraft.Node(
                 "node4", "192.168.5.14", "", "agent", "", dev.hearth.domain.cluster.ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         adapters.homelab().setPower("node4", false);
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(70));
         assertEquals(
@@ -164,7 +164,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void restoresAutomaticRestartAfterAbortedServerRemoval() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         var shell = new dev.hearth.node.NodeClient("node2", adapters.hosts().connect(node(2).access()));
         shell.runChecked(dev.hearth.node.NodeCommands.disableRestart(dev.hearth.node.K3sPaths.SERVER_UNIT));
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
@@ -175,7 +175,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void changesNothingWithoutMatchingConfirmation() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         for (String[] args : List.of(
                 new String[] {"remove-node", plan, "node3"},
                 new String[] {"remove-node", plan, "node3", "--confirm", "node2"},
@@ -193,7 +193,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void uninstallCleansReachableNodesFirstAndOfflineNodeWhenRetried() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.clusters().save(adapters.initialDraft());
         adapters.clusters().markBuilt("practice", java.time.Instant.EPOCH);
         Path userKubeconfig = adapters.kubeconfigs().defaultFile();
@@ -232,7 +232,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void failoverTestMovesVipAndMeasuresDowntime() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String before = vipHolder();
         assertEquals(ExitCodes.OK, run("drill", plan), this::output);
         Matcher measured = Pattern.compile(before + " to (node\\d), API server unavailable for (\\d+\\.\\d) s")
@@ -247,7 +247,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 70})
     void failoverTestFailsWhileServerIsOffline(int seconds) throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String before = vipHolder();
         adapters.homelab().setPower("node3", false);
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(seconds));
@@ -260,7 +260,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     /** With one of two servers dead, waiting cannot restore quorum. */
     @Test
     void reportsLostQuorum() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node2/ssh]\n");
         adapters.homelab().setPower("node2", false);
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
@@ -286,7 +286,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void changingRoleRequiresRemovingAndAddingNode() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
@@ -331,7 +331,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void statusReflectsNumberOfOfflineServers() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         adapters.clusters().markBuilt("practice", java.time.Instant.EPOCH);
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertEquals(ClusterHealth.Level.HEALTHY, storedHealthLevel());
@@ -384,7 +384,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void reportsDriftAsDegradedWhileApiIsReachable() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         introduceDrift();
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
         assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
@@ -392,13 +392,13 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void refusesFailoverTestWithSingleServer() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         assertEquals(ExitCodes.FINDINGS, run("drill", plan), this::output);
     }
 
     @Test
     void addsNodeWithoutChangingExistingNodes() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(
                 ExitCodes.FAILED, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14"), this::output);
         assertTrue(
@@ -431,7 +431,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void findingsOnExistingNodesDoNotBlockJoin() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
         assertEquals(
                 ExitCodes.OK,
@@ -443,7 +443,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     /** Exit code 3 means that a check found a problem, not that a check could not run. */
     @Test
     void addNodeExitsAsFailedWhenJoinCheckCannotRun() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         artifactsProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full/cache")));
         assertEquals(
                 ExitCodes.FAILED,
@@ -498,7 +498,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void skipsGitHostKeyForCommandsThatDoNotUseGit() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         ClusterDraft draft = adapters.planFiles().read(Path.of(plan)).draft();
         adapters.planFiles()
                 .write(
@@ -519,7 +519,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void storesKeyOptionAsAbsolutePath() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         String[] addNodeArgs = {
             "add-node",
             plan,
@@ -549,7 +549,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void doesNotWriteInvalidNodeToPlan() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         String before = Files.readString(Path.of(plan));
         assertEquals(ExitCodes.USAGE, run("add-node", plan, "--name", "node1", "--host", "192.168.5.14"), this::output);
         assertEquals(ExitCodes.USAGE, run("add-node", plan, "--name", "node2", "--host", "192.168.5.11"), this::output);
@@ -562,7 +562,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void refusesToAddExistingMemberUnderAnotherName() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String before = Files.readString(Path.of(plan));
         assertEquals(
                 ExitCodes.OK,
@@ -578,7 +578,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void addNodeRefusesToRepairDrift() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         introduceDrift();
         assertEquals(
                 ExitCodes.FINDINGS,

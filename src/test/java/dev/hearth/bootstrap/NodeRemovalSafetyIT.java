@@ -31,7 +31,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
 
     @Test
     void refusesRemovalUntilVolumeLossIsAccepted() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         createLocalVolume("node3");
         assertEquals(
                 ExitCodes.FINDINGS, run("remove-node", plan, "node3", "--dry-run", "--accept-quorum"), this::output);
@@ -61,7 +61,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
 
     @Test
     void requiresAcceptingVolumeLossForDeadNode() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         createLocalVolume("node2");
         adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node2", "--confirm", "node2"), this::output);
@@ -80,7 +80,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
 
     @Test
     void refusesUninstallWhenClusterHasNodesMissingFromPlan() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String before = Files.readString(Path.of(plan));
         assertEquals(
                 ExitCodes.OK,

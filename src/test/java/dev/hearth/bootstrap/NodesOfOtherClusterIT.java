@@ -37,7 +37,7 @@ class NodesOfOtherClusterIT extends AbstractCommandTest {
 
     @Test
     void refusesChangedHostKeyBeforeAnyChange() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.hosts()
                 .pin(
                         node(1).access(),
@@ -56,7 +56,7 @@ class NodesOfOtherClusterIT extends AbstractCommandTest {
     /** A script must not be able to trust an arbitrary key, or to mistype the host that a key belongs to. */
     @Test
     void acceptsChangedHostKeyOnlyWithMatchingFingerprint() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         adapters.hosts()
                 .pin(
                         node(1).access(),
@@ -89,7 +89,7 @@ class NodesOfOtherClusterIT extends AbstractCommandTest {
 
     @Test
     void refusesDifferentClusterWithSameName() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         Path kubeconfig = adapters.kubeconfig("practice");
         Secret otherKubeconfig = Secret.of(adapters.kubeconfigs()
                 .load(kubeconfig)
@@ -122,7 +122,7 @@ class NodesOfOtherClusterIT extends AbstractCommandTest {
 
     @Test
     void doesNotReconfigureServerOfOtherClusterWithSameName() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         NodeClient shell = new NodeClient("node3", adapters.hosts().connect(node(3).access()));
         shell.writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
         shell.writeFile(
@@ -139,7 +139,7 @@ class NodesOfOtherClusterIT extends AbstractCommandTest {
     /** The server lost its data and initialized a new cluster, as its config.yaml tells it to. */
     @Test
     void reportsOnlyTheServerThatInitializedSeparateCluster() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         new NodeClient("node1", adapters.hosts().connect(node(1).access()))
                 .writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
         for (String commandLine : List.of(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class OtherWorkstationIT extends AbstractCommandTest {
     @Test
     void reportsSameHealthWithOnlyThePlanFile() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         deleteLocalStateExceptPlan();
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertTrue(out.toString().contains("3 of 3 members healthy"), this::output);
@@ -44,7 +44,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
 
     @Test
     void reportsOfflineNodeWithOnlyThePlanFile() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         deleteLocalStateExceptPlan();
         adapters.homelab().setPower("node1", false);
         // The VIP moves when the lease has expired.

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 class RecoveryKitCheckIT extends AbstractCommandTest {
     @Test
     void comparesRecoveryKitWithCluster() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         Path kit = Path.of(ClusterDraftValidator.validate(
                         adapters.planFiles().read(Path.of(plan)).draft())
                 .spec()
@@ -126,7 +126,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
 
     @Test
     void newSealingKeyRewritesKitAndMakesOldCopyStale() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         Path kit = Path.of(ClusterDraftValidator.validate(
                         adapters.planFiles().read(Path.of(plan)).draft())
                 .spec()
@@ -162,7 +162,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
      */
     @Test
     void requiresKitPassphraseBeforeAddingNodes() throws Exception {
-        build(2, "platform");
+        startWithCluster(2, "platform");
         String before = Files.readString(Path.of(plan));
         ClusterDraft three = adapters.initialDraft()
                 .withNodes(adapters.initialDraft().nodes().subList(0, 3));
@@ -186,7 +186,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
      */
     @Test
     void refusesChangesWhenKitCannotBeRewritten() throws Exception {
-        build(2, "platform");
+        startWithCluster(2, "platform");
         ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
         Path kit = Path.of(ClusterDraftValidator.validate(built)
                 .spec()
@@ -238,7 +238,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
 
     @Test
     void refusesNewSealingKeyWithoutRecoveryKit() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--new-sealing-key"), this::output);
         assertTrue(err.toString().contains("This plan does not include Sealed Secrets"), this::output);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 class RepairCommandIT extends AbstractCommandTest {
     @Test
     void reportsAndRepairsDrift() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         shell("192.168.5.12")
                 .writeFile(K3sPaths.CONFIG, "0600", Secret.of("# hearth-cluster: practice\nnode-name: \"node2\"\n"));
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
@@ -50,7 +50,7 @@ class RepairCommandIT extends AbstractCommandTest {
         List<ClusterDraft.Node> nodes =
                 new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         for (String host : List.of("192.168.5.11", "192.168.5.14")) {
             NodeClient shell = shell(host);
             String correctConfig = shell.readFile(K3sPaths.CONFIG).orElseThrow();
@@ -78,7 +78,7 @@ class RepairCommandIT extends AbstractCommandTest {
     /** k3s reads its registry mirror configuration only at startup, so it must be restarted. */
     @Test
     void removesRegistryMirrorsMissingFromPlan() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         NodeClient shell = shell("192.168.5.12");
         shell.writeFile(
                 K3sPaths.REGISTRIES,
@@ -99,7 +99,7 @@ class RepairCommandIT extends AbstractCommandTest {
     /** k3s renews its own certificates only at startup. */
     @Test
     void reportsAndRenewsExpiredCertificates() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().clock().sleep(Duration.ofDays(366));
         run("status", plan);
         assertTrue(err.toString().contains("The k3s certificates have expired"), this::output);
@@ -119,7 +119,7 @@ class RepairCommandIT extends AbstractCommandTest {
 
     @Test
     void reportsAndRenewsExpiringCertificates() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().clock().sleep(Duration.ofDays(300));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         adapters.homelab().clock().sleep(Duration.ofDays(6));
@@ -139,7 +139,7 @@ class RepairCommandIT extends AbstractCommandTest {
     /** The certificates are still valid for weeks, so starting the stopped server takes priority over renewing them. */
     @Test
     void startsStoppedServerBeforeRenewingExpiringCertificates() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().clock().sleep(Duration.ofDays(300));
         shell("192.168.5.13").runChecked(EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
         adapters.homelab().clock().sleep(Duration.ofMinutes(2));
@@ -150,7 +150,7 @@ class RepairCommandIT extends AbstractCommandTest {
 
     @Test
     void renewsExpiredCertificatesWhileServerIsOffline() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setPower("node1", false);
         adapters.homelab().clock().sleep(Duration.ofDays(366));
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node1/ssh]\n");
@@ -174,7 +174,7 @@ class RepairCommandIT extends AbstractCommandTest {
 
     @Test
     void replacesDeadServerWithReinstalledNode() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setPower("node2", false);
         adapters.homelab().reinstall("node2");
         adapters.homelab().setPower("node2", true);
@@ -204,7 +204,7 @@ class RepairCommandIT extends AbstractCommandTest {
      */
     @Test
     void rejoinsServerWithEmptyDiskAndListsLostVolumes() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         api().apply(YamlDocuments.toManifest(YamlDocuments.parse(
                         "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pvc-1}\nspec: {capacity: {storage: 5Gi}, claimRef: {namespace: apps, name: data}, "
                                 + "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}\n")
@@ -235,7 +235,7 @@ class RepairCommandIT extends AbstractCommandTest {
      */
     @Test
     void replacementJoinsWithRunningMinorVersion() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         installVersionOnAllNodes("v1.35.9+k3s1");
         adapters.homelab().setPower("node2", false);
         adapters.homelab().reinstall("node2");
@@ -269,7 +269,7 @@ class RepairCommandIT extends AbstractCommandTest {
         List<ClusterDraft.Node> nodes =
                 new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         adapters.homelab().setPower("node4", false);
         adapters.homelab().reinstall("node4");
         adapters.homelab().setPower("node4", true);
@@ -283,7 +283,7 @@ class RepairCommandIT extends AbstractCommandTest {
         List<ClusterDraft.Node> nodes =
                 new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node4"));
         assertEquals(List.of("node1"), nodeNames());
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
@@ -292,7 +292,7 @@ class RepairCommandIT extends AbstractCommandTest {
 
     @Test
     void doesNotReplaceNodeThatIsOnlyOffline() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         adapters.homelab().setPower("node2", false);
         adapters.homelab().clock().sleep(Duration.ofSeconds(70));
         assertFalse(run("repair", plan) == ExitCodes.OK, this::output);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class RootCaLookupIT extends AbstractCommandTest {
     @Test
     void readsRootCaCertificateFromCluster() throws Exception {
-        build(1, "platform");
+        startWithCluster(1, "platform");
         assertTrue(adapters.useCases()
                 .accessCluster()
                 .rootCaCertificate(spec())
@@ -25,7 +25,7 @@ class RootCaLookupIT extends AbstractCommandTest {
 
     @Test
     void failsWhenClusterHasNoPrivateCa() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         assertEquals(
                 ProblemCode.AUTHORITY_ABSENT,
                 assertThrows(

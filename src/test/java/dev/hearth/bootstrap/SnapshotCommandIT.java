@@ -40,7 +40,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void takesAndListsSnapshot() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertTrue(out.toString().contains("No snapshot"), this::output);
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
@@ -60,7 +60,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void restoresSnapshotToHealthyCluster() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         markCluster();
         assertTrue(isMarked());
@@ -93,7 +93,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
             })
     @Exhaustive
     void resumesInterruptedRestoreAndBlocksApply(String step) throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         markCluster();
         interruptRestoreAt(step, name);
@@ -113,7 +113,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"cluster/reset", "node1/clear"})
     void restoresFirstSnapshotAfterRestoresOfTwoSnapshotsWereAborted(String step) throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         String other = takeSnapshotOnNode2();
         markCluster();
@@ -129,7 +129,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
      */
     @Test
     void treatsRestoreInterruptedDuringMarkerCleanupAsComplete() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         interruptDuringMarkerCleanup(name);
         markCluster();
@@ -162,7 +162,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void allowsOnlyRestoreAfterPowerLossDuringReset() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         String other = takeSecondSnapshot(name);
         markCluster();
@@ -183,7 +183,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     /** k3s is still restoring the first snapshot when the second restore starts. */
     @Test
     void restoresSecondSnapshotWhileCancelledClusterResetIsStillRunning() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         String other = takeSecondSnapshot(name);
         markCluster();
@@ -196,7 +196,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void applyUndoesRestoreAbortedBeforeDataLoss() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         markCluster();
         shell(1).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
@@ -211,7 +211,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void restoreDeletesNodeThatWasRemovedAfterSnapshot() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
@@ -226,7 +226,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void restoreSkipsReinstalledServerAndRepairRejoinsIt() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         markCluster();
         reinstall("node2", "192.168.5.12");
@@ -238,7 +238,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void stopsNoServerWhenSnapshotIsLost() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         reinstall("node1", "192.168.5.11");
         assertEquals(
@@ -252,7 +252,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void restoresRemainingServerAfterDeadServerIsRemovedFromPlan() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         String name = takeSnapshot();
         adapters.homelab().setPower("node2", false);
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
@@ -274,7 +274,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
      */
     @Test
     void reportsServersMissingFromPlanBeforeStoppingAnyServer() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         var draft = adapters.planFiles().read(Path.of(plan)).draft();
         adapters.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
@@ -293,7 +293,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void offersClusterResetFromLiveEtcdDataAfterPermanentQuorumLoss() throws Exception {
-        build(2, "control-plane");
+        startWithCluster(2, "control-plane");
         markCluster();
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertTrue(out.toString().contains("No snapshot"), this::output);
@@ -320,7 +320,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void rejoinsAgentAddedAfterSnapshotAndRestoresServersEvenIfItIsOffline() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         String name = takeSnapshot();
         assertEquals(
                 ExitCodes.OK,
@@ -350,7 +350,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void corruptSnapshotLeavesClusterUnchanged() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshot();
         markCluster();
         shell(0).writeFile(K3sPaths.SNAPSHOTS + "/" + name, "0600", dev.hearth.domain.secret.Secret.of("half"));
@@ -362,7 +362,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     @Test
     void restoresOnServerThatHoldsSnapshot() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         String name = takeSnapshotOnNode2();
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         String config = shell(0).readFile(K3sPaths.CONFIG).orElseThrow();

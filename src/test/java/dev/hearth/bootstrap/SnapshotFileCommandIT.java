@@ -127,7 +127,7 @@ class SnapshotFileCommandIT extends AbstractCommandTest {
     }
 
     private void buildAndDownload(String scope) throws Exception {
-        build(3, scope);
+        startWithCluster(3, scope);
 
         api().apply(YamlDocuments.toManifest(new LinkedHashMap<>(Map.of(
                 "apiVersion",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class StatusCommandIT extends AbstractCommandTest {
     @Test
     void reportsHealthyDegradedOrBrokenWithoutSsh() throws Exception {
-        build(3, "platform");
+        startWithCluster(3, "platform");
         adapters.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
         assertNotEquals(
                 ExitCodes.OK,
@@ -55,7 +55,7 @@ class StatusCommandIT extends AbstractCommandTest {
 
     @Test
     void doesNotReportHealthWhenApiCannotBeQueried() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         Secret kubeconfig = adapters.kubeconfigs().load(adapters.kubeconfig("practice"));
         adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
         adapters.kubeconfigs()

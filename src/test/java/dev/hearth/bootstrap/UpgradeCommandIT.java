@@ -48,7 +48,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     void upgradesNodesSequentiallyAfterSnapshot() throws Exception {
         List<ClusterDraft.Node> nodes = new ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(1, new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         String planned = versions().iterator().next();
         installVersionOnAllNodes("v1.36.1+k3s1");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
@@ -83,7 +83,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
 
     @Test
     void newerHearthReleaseChangesNothingUntilUpgradeIsRequested() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         adapters.homelab()
                 .setBundledReleases(new Releases(
@@ -110,7 +110,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     /** A cluster rebuilt after a total loss must not get versions that are no longer maintained. */
     @Test
     void rebuiltClusterUsesBundledVersions() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         adapters.homelab()
                 .setBundledReleases(new Releases(
@@ -147,7 +147,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     /** If a different k3s minor version blocked the whole upgrade, the other components could never be upgraded. */
     @Test
     void upgradesComponentsDespiteDifferentK3sMinorVersion() throws Exception {
-        build(1, "control-plane");
+        startWithCluster(1, "control-plane");
         Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         String running = versions().iterator().next();
         adapters.homelab()
@@ -174,7 +174,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
 
     @Test
     void refusesSkippedMinorVersionDowngradeAndOfflineServer() throws Exception {
-        build(3, "control-plane");
+        startWithCluster(3, "control-plane");
         installVersionOnAllNodes("v1.34.9+k3s1");
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
         assertTrue(err.toString().contains("runs k3s v1.34.9+k3s1"), err::toString);
@@ -197,7 +197,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         List.of("3", "4")
                 .forEach(i -> nodes.add(new ClusterDraft.Node(
                         "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         shell(node(2)).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.AGENT_UNIT));
         shell(node(3)).writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s v1.36.1+k3s1 (amd64)\n"));
         shell(node(3)).restartUnit(K3sPaths.AGENT_UNIT);
@@ -243,7 +243,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     void checksEveryServerForRemovedApisAndResumesMinorUpgrade() throws Exception {
         List<ClusterDraft.Node> nodes = new ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(1, new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
-        build(nodes, "control-plane");
+        startWithCluster(nodes, "control-plane");
         Set<String> before = versions();
         K3sVersion running = K3sVersion.parse(before.iterator().next()).orElseThrow();
         KubernetesMinor next = running.kubernetesMinor().next();
@@ -336,7 +336,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
 
     @Test
     void refusesComponentThatNeedsNewerMinorVersion() throws Exception {
-        build(1, "");
+        startWithCluster(1, "");
         Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         Map<String, Releases.Component> components = new HashMap<>(old.components());
         Releases.Component traefik = components.get("traefik");

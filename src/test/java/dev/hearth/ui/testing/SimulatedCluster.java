@@ -14,6 +14,7 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fixture.PreparedHomelab;
 import dev.hearth.ui.draft.DraftModel;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
     private static final Map<String, SimulatedCluster> SHARED = new ConcurrentHashMap<>();
 
-    public final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+    public final PracticeAdapters adapters;
     public final DraftModel draft;
 
     /** Plans a control plane of up to four servers, and pins their host keys. */
@@ -41,6 +42,12 @@ public final class SimulatedCluster implements AutoCloseable {
     /** Plans a cluster from an edited copy of Practice mode's plan, which includes the platform components. */
     public SimulatedCluster(int servers, UnaryOperator<ClusterDraft> edit)
             throws ProblemException, InterruptedException {
+        this(PracticeAdapters.create(new FastForwardClock()), servers, edit);
+    }
+
+    private SimulatedCluster(PracticeAdapters adapters, int servers, UnaryOperator<ClusterDraft> edit)
+            throws ProblemException, InterruptedException {
+        this.adapters = adapters;
         ClusterDraft plan = edit.apply(adapters.initialDraft()
                 .withNodes(IntStream.rangeClosed(1, servers)
                         .mapToObj(i -> new ClusterDraft.Node(
@@ -57,10 +64,19 @@ public final class SimulatedCluster implements AutoCloseable {
         return plan.withPlatform(plan.platform().withScope("control-plane"));
     }
 
-    /** Returns a cluster whose build has succeeded. */
+    /** Returns a new copy of a cluster whose build has succeeded. */
     public static SimulatedCluster built(int servers) throws ProblemException, InterruptedException {
         SimulatedCluster cluster = new SimulatedCluster(servers);
-        assertEquals(Optional.of(RunEvent.Outcome.READY), cluster.build().outcome());
+        PreparedPlan prepared = cluster.adapters.useCases().buildCluster().plan(cluster.spec());
+        PreparedHomelab.copyInto(cluster.adapters, List.of(SimulatedCluster.class, servers), original -> {
+            RunState result = new SimulatedCluster(original, servers, SimulatedCluster::withoutPlatform).build();
+            assertEquals(Optional.of(RunEvent.Outcome.READY), result.outcome());
+        });
+        cluster.showResult(
+                prepared,
+                RunState.replay(
+                        prepared.plan(),
+                        cluster.adapters.journals().history(cluster.draft.get().name())));
         return cluster;
     }
 
@@ -97,9 +113,13 @@ public final class SimulatedCluster implements AutoCloseable {
     public RunState build() throws ProblemException, InterruptedException {
         PreparedPlan prepared = adapters.useCases().buildCluster().plan(spec());
         RunState result = run(prepared);
+        showResult(prepared, result);
+        return result;
+    }
+
+    private void showResult(PreparedPlan prepared, RunState result) {
         draft.preparedProperty().set(Optional.of(prepared));
         draft.lastRunProperty().set(Optional.of(result));
-        return result;
     }
 
     /** Runs a plan to its end. */
