@@ -224,7 +224,7 @@ final class StepRunner {
         Duration backoff = info.retryPolicy().interval().multipliedBy(1L << Math.min(attempt - 1, 16));
         Duration bounded = backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
         channel.log(LocalizableMessage.clauses(
-                LocalizableMessage.words(transientFailure.code().id(), transientFailure.args()),
+                LocalizableMessage.join(": ", transientFailure.code().id(), transientFailure.detail()),
                 MessageKey.ATTEMPT.of(attempt + 1, info.retryPolicy().maxAttempts(), bounded.toMillis())));
         clock.sleep(bounded);
     }

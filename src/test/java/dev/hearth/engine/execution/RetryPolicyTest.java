@@ -2,6 +2,7 @@
 package dev.hearth.engine.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.Problem;
@@ -36,6 +37,7 @@ class RetryPolicyTest {
     private final AtomicInteger probeCount = new AtomicInteger();
     private final AtomicInteger applyCount = new AtomicInteger();
     private final List<JournalEntry> received = new ArrayList<>();
+    private final List<StepLogLine> log = new ArrayList<>();
 
     private RunLimits limits = RunLimits.defaults();
 
@@ -45,7 +47,7 @@ class RetryPolicyTest {
 
     private StepState run(TestStep step, EngineClock clock) throws InterruptedException {
         RunHandle run = new Engine(clock, limits)
-                .start(TestStep.plan(step), RunEvent.Mode.APPLY, new InMemoryJournal(), received::add, line -> {});
+                .start(TestStep.plan(step), RunEvent.Mode.APPLY, new InMemoryJournal(), received::add, log::add);
         run.await();
         return run.state().step(StepId.of("a")).orElseThrow();
     }
@@ -471,6 +473,18 @@ class RetryPolicyTest {
         assertEquals(StepStatus.DONE, step.status());
         assertEquals(4, step.work().attempt());
         assertEquals(Duration.ofMillis(500 + 1000 + 2000), elapsed());
+    }
+
+    @Test
+    void logsRetryWithRawMessageInsteadOfArgumentMap() throws Exception {
+        run(TestStep.of("a", context -> ProbeResult.needed(LocalizableMessage.verbatim("missing")), context -> {
+                    throw EngineTest.TestProblems.transientProblem()
+                            .withDetail("Connection reset")
+                            .asException();
+                })
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        String line = log.getFirst().message().english();
+        assertTrue(line.startsWith("ssh-failed: Connection reset; attempt 2 of "), line);
     }
 
     @Test
