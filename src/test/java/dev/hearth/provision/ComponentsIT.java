@@ -79,10 +79,10 @@ class ComponentsIT {
 
     private void useAcme() throws Exception {
         useCertificates(homelab.draft()
+                .withText("certificates.domain", "home.example.com")
+                .withText("certificates.provider", "cloudflare")
                 .platform()
-                .certificates()
-                .withDomain("home.example.com")
-                .withProvider("cloudflare"));
+                .certificates());
     }
 
     private void useCertificates(ClusterDraft.Certificates certificates) throws Exception {

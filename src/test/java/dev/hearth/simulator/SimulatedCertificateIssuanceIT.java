@@ -127,11 +127,10 @@ class SimulatedCertificateIssuanceIT {
     void issuesDelegatedCertificateDespiteBlockedPort53AndBusyAcmeServer() throws Exception {
         homelab.setFault(SimulatedFault.DNS_PORT_BLOCKED, true);
         homelab.setFault(SimulatedFault.ACME_BUSY, true);
-        ClusterDraft draft = withCertificates(withRoute53()
-                .platform()
-                .certificates()
-                .withDomain("delegated.example.com")
-                .withDns01(new ClusterDraft.Dns01("acme.home.example.com", "true")));
+        ClusterDraft draft = withRoute53()
+                .withText("certificates.domain", "delegated.example.com")
+                .withText("certificates.challenge-cname", "acme.home.example.com")
+                .withText("certificates.dns-over-https", "true");
         assertEquals(RunEvent.Outcome.READY, apply(draft), this::describeFailures);
         assertTrue(pollResults("cluster/certificate").toString().contains("acme-busy"));
         assertTrue(objects()

@@ -355,34 +355,6 @@ public record ClusterDraft(
         public static Certificates empty() {
             return new Certificates("", "", "", Route53.empty(), Rfc2136.empty());
         }
-
-        public Certificates withDomain(String value) {
-            return new Certificates(value, email, provider, route53, rfc2136, acmeDns, dns01);
-        }
-
-        public Certificates withEmail(String value) {
-            return new Certificates(domain, value, provider, route53, rfc2136, acmeDns, dns01);
-        }
-
-        public Certificates withProvider(String value) {
-            return new Certificates(domain, email, value, route53, rfc2136, acmeDns, dns01);
-        }
-
-        public Certificates withRoute53(Route53 value) {
-            return new Certificates(domain, email, provider, value, rfc2136, acmeDns, dns01);
-        }
-
-        public Certificates withRfc2136(Rfc2136 value) {
-            return new Certificates(domain, email, provider, route53, value, acmeDns, dns01);
-        }
-
-        public Certificates withAcmeDns(AcmeDns value) {
-            return new Certificates(domain, email, provider, route53, rfc2136, value, dns01);
-        }
-
-        public Certificates withDns01(Dns01 value) {
-            return new Certificates(domain, email, provider, route53, rfc2136, acmeDns, value);
-        }
     }
 
     /**

@@ -268,13 +268,17 @@ class PlatformDraftParserTest {
     @Test
     void acmeDnsNeedsChallengeCname() {
         String username = "c36f50e8-4632-44f0-83fe-e070fef28a10";
-        Certificates input = ROUTE53.withProvider("acme-dns")
-                .withAcmeDns(new ClusterDraft.AcmeDns("https://auth.example.org/", username));
-        assertTrue(problemsOf(EMPTY.withCertificates(input)).toString().contains("certificates.challenge-cname"));
+        ClusterDraft input = ClusterDraft.empty()
+                .withPlatform(EMPTY.withCertificates(ROUTE53))
+                .withText("certificates.provider", "acme-dns")
+                .withText("certificates.acme-dns.server", "https://auth.example.org/")
+                .withText("certificates.acme-dns.username", username);
+        assertTrue(problemsOf(input.platform()).toString().contains("certificates.challenge-cname"));
 
-        Certificates complete = input.withDns01(new ClusterDraft.Dns01("_A.auth.example.org.", "true"));
+        ClusterDraft complete = input.withText("certificates.challenge-cname", "_A.auth.example.org.")
+                .withText("certificates.dns-over-https", "true");
         CertificateSource.Acme acme =
-                (CertificateSource.Acme) spec(EMPTY.withCertificates(complete)).certificates();
+                (CertificateSource.Acme) spec(complete.platform()).certificates();
         assertEquals(
                 new DnsProvider.AcmeDns("https://auth.example.org", username, "_a.auth.example.org"), acme.provider());
         assertEquals(new Dns01Options("_a.auth.example.org", true), acme.dns01());

@@ -100,12 +100,14 @@ class PlatformPageStatesIT {
 
     @Test
     void certificatesShowsAcmeDnsWithChallengeCname() {
-        Certificates acmeDns = Certificates.empty()
-                .withDomain("home.example.com")
-                .withProvider("acme-dns")
-                .withAcmeDns(
-                        new ClusterDraft.AcmeDns("https://auth.example.org", "c36f50e8-4632-44f0-83fe-e070fef28a10"))
-                .withDns01(new ClusterDraft.Dns01("8e5700ea.auth.example.org", "true"));
+        Certificates acmeDns = new Certificates(
+                "home.example.com",
+                "",
+                "acme-dns",
+                ClusterDraft.Route53.empty(),
+                ClusterDraft.Rfc2136.empty(),
+                new ClusterDraft.AcmeDns("https://auth.example.org", "c36f50e8-4632-44f0-83fe-e070fef28a10"),
+                new ClusterDraft.Dns01("8e5700ea.auth.example.org", "true"));
         PageState state = screenshot(
                 "certificates-acme-dns",
                 PageId.CERTIFICATES,

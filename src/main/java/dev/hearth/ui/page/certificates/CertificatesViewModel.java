@@ -14,6 +14,7 @@ import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,9 +27,26 @@ import javafx.beans.value.ObservableValue;
 /** Edits the domain and the certificate issuer. Values entered for options that are not selected are kept. */
 public final class CertificatesViewModel implements PageModel {
     static final String CREDENTIAL = "certificates.credential";
+
+    /** The plan keys below {@code certificates} that this page edits as plain text. */
+    private static final List<String> KEYS = List.of(
+            "provider",
+            "domain",
+            "email",
+            "challenge-cname",
+            "dns-over-https",
+            "acme-dns.server",
+            "acme-dns.username",
+            "route53.access-key-id",
+            "route53.zone",
+            "route53.region",
+            "rfc2136.server",
+            "rfc2136.key-name",
+            "rfc2136.algorithm");
+
     private final PageContext context;
     private final DraftModel model;
-    private final Map<String, FieldModel> fields;
+    private final Map<String, FieldModel> fields = new LinkedHashMap<>();
     private final DnsCredentialInput credentials;
     private final DnsCredentialTestViewModel credentialTest;
     private final ExternalServicesViewModel services;
@@ -46,7 +64,7 @@ public final class CertificatesViewModel implements PageModel {
         this.credentials = new DnsCredentialInput(secretStore);
         this.credentialTest = new DnsCredentialTestViewModel(context, credentials, dnsTester);
         this.services = new ExternalServicesViewModel(model);
-        this.fields = new CertificateFields(model).fields();
+        KEYS.forEach(key -> fields.put("certificates." + key, FieldModel.at(model, "certificates." + key)));
         fields.put(
                 CREDENTIAL,
                 FieldModel.at(

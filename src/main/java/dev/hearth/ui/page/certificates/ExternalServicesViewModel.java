@@ -6,9 +6,7 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import javafx.beans.value.ObservableValue;
 
 /**
@@ -36,44 +34,22 @@ public final class ExternalServicesViewModel {
 
     public Row row(int index) {
         while (rows.size() <= index) {
-            int position = rows.size();
+            String service = "services[" + rows.size() + "].";
             rows.add(new Row(
-                    field(
-                            position,
-                            "name",
-                            Service::name,
-                            (s, text) -> new Service(text, s.address(), s.port(), s.scheme())),
-                    field(
-                            position,
-                            "address",
-                            Service::address,
-                            (s, text) -> new Service(s.name(), text, s.port(), s.scheme())),
-                    field(
-                            position,
-                            "port",
-                            Service::port,
-                            (s, text) -> new Service(s.name(), s.address(), text, s.scheme())),
-                    field(
-                            position,
-                            "scheme",
-                            Service::scheme,
-                            (s, text) -> new Service(s.name(), s.address(), s.port(), text))));
+                    FieldModel.at(model, service + "name"),
+                    FieldModel.at(model, service + "address"),
+                    FieldModel.at(model, service + "port"),
+                    FieldModel.at(model, service + "scheme")));
         }
         return rows.get(index);
     }
 
     public void add() {
-        edit(services -> {
-            services.add(Service.empty());
-            return services;
-        });
+        edit(services -> services.add(Service.empty()));
     }
 
     public void remove(int index) {
-        edit(services -> {
-            services.remove(index);
-            return services;
-        });
+        edit(services -> services.remove(index));
         rows.forEach(row -> row.fields().forEach(FieldModel::markUntouched));
     }
 
@@ -81,25 +57,9 @@ public final class ExternalServicesViewModel {
         rows.forEach(row -> row.fields().forEach(FieldModel::markTouched));
     }
 
-    private FieldModel field(
-            int index, String key, Function<Service, String> getter, BiFunction<Service, String, Service> setter) {
-        return FieldModel.at(
-                model,
-                "services[" + index + "]." + key,
-                draft -> index < draft.platform().services().size()
-                        ? getter.apply(draft.platform().services().get(index))
-                        : "",
-                (draft, text) -> {
-                    List<Service> services = new ArrayList<>(draft.platform().services());
-                    if (index < services.size()) {
-                        services.set(index, setter.apply(services.get(index), text));
-                    }
-                    return draft.withPlatform(draft.platform().withServices(services));
-                });
-    }
-
-    private void edit(UnaryOperator<List<Service>> change) {
-        model.edit(draft -> draft.withPlatform(draft.platform()
-                .withServices(change.apply(new ArrayList<>(draft.platform().services())))));
+    private void edit(Consumer<List<Service>> change) {
+        List<Service> services = new ArrayList<>(model.get().platform().services());
+        change.accept(services);
+        model.edit(draft -> draft.withPlatform(draft.platform().withServices(services)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.git;
 
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Git;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.FieldPath;
@@ -24,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -79,36 +78,13 @@ public final class GitViewModel implements PageModel {
         this.passphrase = new SecretField(model, secretStore, SecretRef.gitKeyPassphrase(), PASSPHRASE);
         this.test = new GitConnectionTestViewModel(context, secretStore, remoteHosts, gitRemotes, clusterStore);
         this.lastKind = RepositoryKind.of(git());
-        addField("kind", Git::kind, (g, text) -> switchKind(g, text));
-        addField(
-                "place",
-                Git::location,
-                (g, text) -> new Git(g.kind(), text, g.branch(), g.key(), g.user(), g.ca(), g.readCredential()));
-        addField(
-                "branch",
-                Git::branch,
-                (g, text) -> new Git(g.kind(), g.location(), text, g.key(), g.user(), g.ca(), g.readCredential()));
-        addField(
-                "key",
-                Git::key,
-                (g, text) -> new Git(g.kind(), g.location(), g.branch(), text, g.user(), g.ca(), g.readCredential()));
-        addField(
-                "user",
-                Git::user,
-                (g, text) -> new Git(g.kind(), g.location(), g.branch(), g.key(), text, g.ca(), g.readCredential()));
-        addField(
-                "read-credential",
-                Git::readCredential,
-                (g, text) -> new Git(g.kind(), g.location(), g.branch(), g.key(), g.user(), g.ca(), text));
+        fields.put("git.kind", FieldModel.at(model, "git.kind", draft -> draft.text("git.kind"), this::switchKind));
+        for (String key : List.of("git.place", "git.branch", "git.key", "git.user", "git.read-credential")) {
+            fields.put(key, FieldModel.at(model, key));
+        }
         fields.put(TOKEN, token.field());
         fields.put(PASSPHRASE, passphrase.field());
-        fields.put(
-                HIGH_AVAILABILITY,
-                FieldModel.at(
-                        model,
-                        HIGH_AVAILABILITY,
-                        draft -> draft.platform().highAvailability(),
-                        (draft, text) -> draft.withPlatform(draft.platform().withHighAvailability(text))));
+        fields.put(HIGH_AVAILABILITY, FieldModel.at(model, HIGH_AVAILABILITY));
         for (FieldModel secret : List.of(token.field(), passphrase.field())) {
             secret.textProperty().addListener((observable, oldValue, newValue) -> {
                 test.publishProblems();
@@ -128,26 +104,15 @@ public final class GitViewModel implements PageModel {
         recompute();
     }
 
-    private void addField(String key, Function<Git, String> getter, BiFunction<Git, String, Git> setter) {
-        fields.put(
-                "git." + key,
-                FieldModel.at(
-                        model,
-                        "git." + key,
-                        draft -> getter.apply(draft.platform().git()),
-                        (draft, text) -> draft.withPlatform(draft.platform()
-                                .withGit(setter.apply(draft.platform().git(), text)))));
-    }
-
     /**
      * Switches the kind. An SSH URL is not an HTTPS URL, so each kind has its own location, which is set aside while
      * another kind is selected.
      */
-    private Git switchKind(Git git, String kind) {
-        Git updated =
-                new Git(kind, git.location(), git.branch(), git.key(), git.user(), git.ca(), git.readCredential());
+    private ClusterDraft switchKind(ClusterDraft draft, String kind) {
+        Git git = draft.platform().git();
+        ClusterDraft updated = draft.withText("git.kind", kind);
         RepositoryKind before = RepositoryKind.of(git);
-        RepositoryKind after = RepositoryKind.of(updated);
+        RepositoryKind after = RepositoryKind.of(updated.platform().git());
         if (before == after || after == RepositoryKind.NONE) {
             return updated;
         }
@@ -160,14 +125,8 @@ public final class GitViewModel implements PageModel {
         locationsByKind.put(owner, git.location());
         lastKind = after;
         // The read-only credential is a key for SSH and a token for HTTPS. Neither may be sent as the other.
-        return new Git(
-                kind,
-                locationsByKind.getOrDefault(after, ""),
-                git.branch(),
-                git.key(),
-                git.user(),
-                git.ca(),
-                owner == after ? git.readCredential() : "");
+        return updated.withText("git.place", locationsByKind.getOrDefault(after, ""))
+                .withText("git.read-credential", owner == after ? git.readCredential() : "");
     }
 
     static boolean containsCredentials(String location) {

@@ -124,18 +124,14 @@ public final class RecoveryKitImportViewModel implements ImportMethodViewModel {
      * workstation that created the kit. If no kit exists at that path here, the opened file becomes the cluster's kit.
      */
     private ClusterDraft withLocalKitPath(ClusterDraft plan, Path openedKit) {
-        ClusterDraft.Recovery recovery = plan.platform().recovery();
+
         boolean keepPlannedPath = Optional.ofNullable(
                         ClusterDraftValidator.validate(plan).spec())
                 .map(ClusterSpec::platform)
                 .map(PlatformSpec::recovery)
                 .filter(planned -> !recoveryKits.exists(Path.of(planned.file())))
                 .isEmpty();
-        return keepPlannedPath
-                ? plan
-                : plan.withPlatform(plan.platform()
-                        .withRecovery(new ClusterDraft.Recovery(
-                                openedKit.toString(), recovery.backupLocation(), recovery.restore())));
+        return keepPlannedPath ? plan : plan.withText("recovery.file", openedKit.toString());
     }
 
     /** Saves the plan and opens it. */

@@ -2,7 +2,6 @@
 package dev.hearth.ui.page.recovery;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterDraft.Recovery;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.RecoveryKitSpec;
@@ -27,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -72,11 +69,11 @@ public final class RecoveryViewModel implements PageModel {
         this.restorePassphrase = new SecretField(model, secretStore, SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
         this.targetKit = new ExistingKitCheck(context, recoveryKits);
         this.restoreKit = new ExistingKitCheck(context, recoveryKits);
-        addField("file", Recovery::file, (r, text) -> new Recovery(text, r.backupLocation(), r.restore()));
+        fields.put("recovery.file", FieldModel.at(model, "recovery.file"));
         fields.put(PASSPHRASE, passphrase.field());
         fields.put(CONFIRMATION, passphrase.confirmationField(CONFIRMATION));
-        addField("kept-at", Recovery::backupLocation, (r, text) -> new Recovery(r.file(), text, r.restore()));
-        addField("restore", Recovery::restore, (r, text) -> new Recovery(r.file(), r.backupLocation(), text));
+        fields.put("recovery.kept-at", FieldModel.at(model, "recovery.kept-at"));
+        fields.put("recovery.restore", FieldModel.at(model, "recovery.restore"));
         fields.put(RESTORE_PASSPHRASE, restorePassphrase.field());
         field("recovery.file").onFocusLost(this::checkKits);
         field("recovery.restore").onFocusLost(this::checkKits);
@@ -98,18 +95,6 @@ public final class RecoveryViewModel implements PageModel {
                         .filter(RunEvent.Outcome.READY::equals)
                         .ifPresent(ignored -> markClusterExists()));
         recompute();
-    }
-
-    private void addField(
-            String key, Function<Recovery, String> getter, BiFunction<Recovery, String, Recovery> setter) {
-        fields.put(
-                "recovery." + key,
-                FieldModel.at(
-                        model,
-                        "recovery." + key,
-                        draft -> getter.apply(draft.platform().recovery()),
-                        (draft, text) -> draft.withPlatform(draft.platform()
-                                .withRecovery(setter.apply(draft.platform().recovery(), text)))));
     }
 
     @Override
@@ -192,9 +177,7 @@ public final class RecoveryViewModel implements PageModel {
         return proposalSaved;
     }
 
-    /**
-     * Uses the proposal only while the user confirms having saved it, so that no kit gets a passphrase that nobody has.
-     */
+    /** Uses the proposal only while the user confirms having saved it, because the kit cannot be opened without it. */
     void setProposalSaved(boolean saved) {
         enterPassphrase(saved ? proposal.get() : "");
     }
@@ -373,8 +356,7 @@ public final class RecoveryViewModel implements PageModel {
     /** Returns a blocking problem if the passphrase and its confirmation differ. */
     public Optional<Problem> findPassphraseMismatch() {
         return passphrase.hasMismatch() && applicable().getValue()
-                ? Optional.of(Problem.blocking(ProblemCode.PASSPHRASE_DIFFERS, Map.of())
-                        .withField(FieldPath.of(CONFIRMATION)))
+                ? Optional.of(Problem.blocking(ProblemCode.PASSPHRASE_DIFFERS).withField(FieldPath.of(CONFIRMATION)))
                 : Optional.empty();
     }
 
