@@ -4,8 +4,6 @@ package dev.hearth.bootstrap;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.LocalSshSettings;
 import dev.hearth.support.Lazy;
-import java.util.List;
-import java.util.Optional;
 
 /** Creates the reader of the user's SSH settings on first use, so that JSch does not delay the first window. */
 record LazyLocalSshSettings(Lazy<LocalSshSettings> delegate) implements LocalSshSettings {
@@ -15,7 +13,7 @@ record LazyLocalSshSettings(Lazy<LocalSshSettings> delegate) implements LocalSsh
     }
 
     @Override
-    public Optional<List<AgentKey>> agentKeys() {
-        return delegate.get().agentKeys();
+    public boolean hasAgentKey() {
+        return delegate.get().hasAgentKey();
     }
 }

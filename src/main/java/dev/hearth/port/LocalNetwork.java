@@ -104,9 +104,8 @@ public interface LocalNetwork {
      * @param dnsNames its DNS names
      * @param issuer the issuer's common name
      * @param base64 the encoded certificate on one line
-     * @param trusted whether the workstation trusts its chain; host names are not verified
      */
-    record ServerCertificate(List<String> dnsNames, String issuer, Instant notAfter, String base64, boolean trusted) {
+    record ServerCertificate(List<String> dnsNames, String issuer, Instant notAfter, String base64) {
         public ServerCertificate {
             dnsNames = List.copyOf(dnsNames);
         }

@@ -4,7 +4,6 @@ package dev.hearth.port;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshHost;
 import java.util.List;
-import java.util.Optional;
 
 /** Read-only access to the user's SSH configuration and agent on this computer. */
 public interface LocalSshSettings {
@@ -15,8 +14,8 @@ public interface LocalSshSettings {
      */
     ConfiguredHosts readConfig() throws ProblemException;
 
-    /** Returns the keys in the SSH agent, which need not be unlocked for this. Returns empty if no agent is running. */
-    Optional<List<AgentKey>> agentKeys();
+    /** Returns whether an SSH agent is running and holds a key. The agent need not be unlocked for this. */
+    boolean hasAgentKey();
 
     /**
      * The content of an SSH configuration.
@@ -32,13 +31,4 @@ public interface LocalSshSettings {
             unsupportedMatches = List.copyOf(unsupportedMatches);
         }
     }
-
-    /**
-     * A key in the SSH agent.
-     *
-     * @param kind such as {@code ssh-ed25519}
-     * @param fingerprint as ssh-keygen -l prints it: {@code SHA256:...}
-     * @param comment the key's comment
-     */
-    record AgentKey(String kind, String fingerprint, String comment) {}
 }

@@ -126,7 +126,6 @@ public abstract class NetworkContract {
                 .certificate()
                 .orElseThrow();
         assertEquals("TRAEFIK DEFAULT CERT", certificate.issuer());
-        assertEquals(false, certificate.trusted());
         assertTrue(certificate.notAfter().isAfter(java.time.Instant.now()));
     }
 

@@ -2,7 +2,6 @@
 package dev.hearth.adapter.network;
 
 import dev.hearth.adapter.TimeLimiter;
-import dev.hearth.adapter.TrustManagers;
 import dev.hearth.port.LocalNetwork.HttpResult;
 import dev.hearth.port.LocalNetwork.HttpTarget;
 import dev.hearth.port.LocalNetwork.ServerCertificate;
@@ -14,7 +13,6 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -111,8 +109,7 @@ final class HttpProbe {
                             ? issuer.group(1)
                             : leaf.getIssuerX500Principal().getName(),
                     leaf.getNotAfter().toInstant(),
-                    Base64.getEncoder().encodeToString(leaf.getEncoded()),
-                    isTrusted(chain));
+                    Base64.getEncoder().encodeToString(leaf.getEncoded()));
         } catch (CertificateEncodingException | CertificateParsingException e) {
             throw new IOException(e);
         }
@@ -124,14 +121,5 @@ final class HttpProbe {
                 .filter(name -> name.get(0).equals(SAN_DNS_NAME))
                 .map(name -> String.valueOf(name.get(1)))
                 .toList();
-    }
-
-    private static boolean isTrusted(X509Certificate[] chain) {
-        try {
-            TrustManagers.forSystem().checkServerTrusted(chain, "UNKNOWN");
-            return true;
-        } catch (CertificateException e) {
-            return false;
-        }
     }
 }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.ssh;
 
-import com.jcraft.jsch.AgentConnector;
 import com.jcraft.jsch.AgentIdentityRepository;
-import com.jcraft.jsch.Identity;
-import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -21,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,26 +104,10 @@ public final class OpenSshEnvironment implements LocalSshSettings {
     }
 
     @Override
-    public Optional<List<AgentKey>> agentKeys() {
-        return agentLocator.findRunning().map(OpenSshEnvironment::listKeys);
-    }
-
-    private static List<AgentKey> listKeys(AgentConnector agent) {
-        List<AgentKey> keys = new ArrayList<>();
-        for (Identity identity : new AgentIdentityRepository(agent).getIdentities()) {
-            byte[] blob = identity.getPublicKeyBlob();
-            if (blob != null) {
-                keys.add(new AgentKey(identity.getAlgName(), fingerprint(blob), identity.getName()));
-            }
-        }
-        return List.copyOf(keys);
-    }
-
-    private static String fingerprint(byte[] blob) {
-        return "SHA256:"
-                + Base64.getEncoder()
-                        .withoutPadding()
-                        .encodeToString(Sha256.newDigest().digest(blob));
+    public boolean hasAgentKey() {
+        return agentLocator.findRunning().stream()
+                .flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream())
+                .anyMatch(identity -> identity.getPublicKeyBlob() != null);
     }
 
     /** Resolves relative paths against ~/.ssh, as OpenSSH does for a user's configuration. */

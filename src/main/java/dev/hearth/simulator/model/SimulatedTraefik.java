@@ -68,8 +68,7 @@ final class SimulatedTraefik {
                 List.of(wildcard.isPresent() ? "*.home" : "traefik.default"),
                 wildcard.isPresent() ? "practice CA" : "TRAEFIK DEFAULT CERT",
                 now.plus(Duration.ofDays(90)),
-                wildcard.orElse(""),
-                false);
+                wildcard.orElse(""));
     }
 
     private static Optional<LiveObject> findObject(ObjectRef ref, SimulatedCluster cluster) {

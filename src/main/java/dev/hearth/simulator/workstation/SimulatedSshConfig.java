@@ -5,19 +5,15 @@ import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.port.LocalSshSettings;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/**
- * The simulated SSH setup of the workstation: the homelab's nodes as configured hosts, and a dummy key in the agent.
- */
+/** The simulated SSH setup of the workstation: the homelab's nodes as configured hosts, and a key in the agent. */
 public final class SimulatedSshConfig implements LocalSshSettings {
     private final SimulatedWorld world;
     private final String user;
     private final List<SshHost> otherHosts = new CopyOnWriteArrayList<>();
-    private volatile Optional<List<AgentKey>> agentKeys = Optional.of(
-            List.of(new AgentKey("ssh-ed25519", "SHA256:practiceOnlyNobodysKeyAAAAAAAAAAAAAAAAAAAAAA", "practice")));
+    private volatile boolean hasAgentKey = true;
 
     public SimulatedSshConfig(SimulatedWorld world, String user) {
         this.user = user;
@@ -29,9 +25,8 @@ public final class SimulatedSshConfig implements LocalSshSettings {
         otherHosts.add(host);
     }
 
-    /** Sets the keys in the agent. Empty means that no agent is running. */
-    public void setAgentKeys(Optional<List<AgentKey>> keys) {
-        agentKeys = keys;
+    public void setHasAgentKey(boolean hasKey) {
+        hasAgentKey = hasKey;
     }
 
     @Override
@@ -42,7 +37,7 @@ public final class SimulatedSshConfig implements LocalSshSettings {
     }
 
     @Override
-    public Optional<List<AgentKey>> agentKeys() {
-        return agentKeys;
+    public boolean hasAgentKey() {
+        return hasAgentKey;
     }
 }

@@ -4,7 +4,6 @@ package dev.hearth.ui.draft;
 import dev.hearth.domain.cluster.ClusterDraft;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -27,7 +26,7 @@ public final class UndoHistory<T> {
     private final Deque<T> redoStack = new ArrayDeque<>();
     private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper(false);
     private final ReadOnlyBooleanWrapper redoable = new ReadOnlyBooleanWrapper(false);
-    private BiConsumer<T, T> restoreListener = (oldValue, newValue) -> {};
+
     private T committed;
 
     public UndoHistory(
@@ -40,11 +39,6 @@ public final class UndoHistory<T> {
         model.onOpened(this::clear);
         // Clear the history after a run, because the run has applied the draft to real machines.
         model.lastRunProperty().addListener((observable, oldValue, newValue) -> clear());
-    }
-
-    /** Sets the listener that receives the old and the new value before an undo or redo changes the draft. */
-    public void onBeforeRestore(BiConsumer<T, T> listener) {
-        restoreListener = listener;
     }
 
     /** Records the changes since the last step as one step. */
@@ -106,7 +100,6 @@ public final class UndoHistory<T> {
         if (!from.isEmpty()) {
             T target = from.pop();
             to.push(committed);
-            restoreListener.accept(committed, target);
             committed = target;
             model.edit(draft -> setter.apply(draft, target));
             updateAvailability();

@@ -39,10 +39,6 @@ public final class PeriodicFxTask {
         }
     }
 
-    public boolean isRunning() {
-        return thread != null;
-    }
-
     private void run(int ownGeneration) {
         try {
             while (true) {

@@ -65,8 +65,7 @@ class HttpProbeIT {
                             List.of(HOST, "*.example.com"),
                             "TRAEFIK DEFAULT CERT",
                             certificate.getNotAfter().toInstant(),
-                            Base64.getEncoder().encodeToString(certificate.getEncoded()),
-                            false),
+                            Base64.getEncoder().encodeToString(certificate.getEncoded())),
                     presented);
         }
     }

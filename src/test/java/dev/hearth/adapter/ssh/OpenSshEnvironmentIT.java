@@ -2,19 +2,19 @@
 package dev.hearth.adapter.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.port.LocalSshSettings;
-import dev.hearth.port.LocalSshSettings.AgentKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.apache.sshd.common.config.keys.KeyUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +53,7 @@ class OpenSshEnvironmentIT {
     @Test
     void returnsNothingWithoutConfigOrAgent() throws ProblemException {
         assertEquals(LocalSshSettings.ConfiguredHosts.EMPTY, newEnvironment().readConfig());
-        assertEquals(Optional.empty(), newEnvironment().agentKeys());
+        assertFalse(newEnvironment().hasAgentKey());
     }
 
     @Test
@@ -79,15 +79,10 @@ class OpenSshEnvironmentIT {
     }
 
     @Test
-    void listsAgentKeysWithFingerprints() throws IOException {
+    void findsKeyInAgent() throws IOException {
         Path socket = home.resolve("agent");
         try (var _ = new FakeSshAgent(socket, List.of(SshTestKeys.RSA))) {
-            AgentKey key = new OpenSshEnvironment(home, SshAgentLocator.forSocket(socket))
-                    .agentKeys()
-                    .orElseThrow()
-                    .getFirst();
-            assertEquals("ssh-rsa", key.kind());
-            assertEquals(KeyUtils.getFingerPrint(SshTestKeys.RSA.getPublic()), key.fingerprint());
+            assertTrue(new OpenSshEnvironment(home, SshAgentLocator.forSocket(socket)).hasAgentKey());
         }
     }
 
@@ -102,9 +97,9 @@ class OpenSshEnvironmentIT {
         OpenSshEnvironment environment =
                 new OpenSshEnvironment(home, SshAgentLocator.forWorkstation(home, environmentSocket.toString()));
         try (var _ = new FakeSshAgent(environmentSocket, List.of())) {
-            assertEquals(Optional.of(List.of()), environment.agentKeys());
+            assertFalse(environment.hasAgentKey());
             try (var _ = new FakeSshAgent(configuredSocket, List.of(SshTestKeys.RSA))) {
-                assertEquals(1, environment.agentKeys().orElseThrow().size());
+                assertTrue(environment.hasAgentKey());
             }
         }
     }

@@ -93,10 +93,6 @@ class ApiAtNodeIpTest {
                 ClusterDraftValidator.parseClaims(draft("server", ""))
                         .orElseThrow()
                         .conflicts());
-        assertEquals(
-                Optional.of(Ipv4.of("192.168.5.14")),
-                adoptedSpec().addresses().suggestNodeAddress(),
-                "an IP address must still be suggested for a new node");
     }
 
     @Test

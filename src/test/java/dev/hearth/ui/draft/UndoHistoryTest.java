@@ -10,7 +10,6 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.ui.testing.UiSamples;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -60,14 +59,12 @@ class UndoHistoryTest {
 
     @Test
     void doesNotRecordUntrackedChangeAsStep() {
-        List<String> notifications = new ArrayList<>();
-        history.onBeforeRestore((oldValue, newValue) ->
-                notifications.add(oldValue + " " + newValue + " " + draft.get().name()));
         history.runAsStep(() -> draft.edit(current -> current.withName("one")));
         history.runUntracked(() -> draft.edit(current -> current.withName("found")));
         history.undo();
         assertEquals("home", draft.get().name());
-        assertEquals(List.of("found home found"), notifications);
+        history.redo();
+        assertEquals("found", draft.get().name());
     }
 
     @Test

@@ -117,7 +117,7 @@ public final class InstrumentedAdapters extends ForwardingAdapters {
         hosts = new OnDemandHosts(homelab.world(), homelabHosts);
         network = new SampleNetwork(homelab.network());
 
-        ssh.setAgentKeys(Optional.empty());
+        ssh.setHasAgentKey(false);
         recoveryKits = new RecordingRecoveryKits(homelab.recoveryKits());
         git = new RecordingGitRemotes(homelab);
         networkScanner = new LanScanner(network, hosts, homelab.clock()::now);

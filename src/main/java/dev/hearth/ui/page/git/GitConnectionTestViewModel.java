@@ -164,8 +164,7 @@ public final class GitConnectionTestViewModel {
                             branch,
                             Collections.unmodifiableSortedMap(heads),
                             Collections.unmodifiableSortedSet(files),
-                            GitOwnershipMarker.findOwner(snapshot.files()),
-                            context.clock().instant())),
+                            GitOwnershipMarker.findOwner(snapshot.files()))),
                     Optional.empty())));
         } catch (ProblemException e) {
             work.publish(() ->

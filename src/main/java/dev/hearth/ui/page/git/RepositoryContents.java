@@ -2,7 +2,6 @@
 package dev.hearth.ui.page.git;
 
 import dev.hearth.domain.platform.GitOwnershipMarker;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -19,11 +18,7 @@ import java.util.stream.Collectors;
  * @param writtenFor the cluster for which Hearth wrote the branch, if it is recorded there
  */
 public record RepositoryContents(
-        String branch,
-        SortedMap<String, String> heads,
-        SortedSet<String> files,
-        Optional<String> writtenFor,
-        Instant checkedAt) {
+        String branch, SortedMap<String, String> heads, SortedSet<String> files, Optional<String> writtenFor) {
     /** Branches with this prefix are dedicated to Hearth. */
     static final String DEDICATED_BRANCH_PREFIX = "hearth/";
 

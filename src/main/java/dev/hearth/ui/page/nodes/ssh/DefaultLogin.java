@@ -33,7 +33,7 @@ public final class DefaultLogin {
                 // A missing or unusable file is not proposed.
             }
         }
-        if (!settings.agentKeys().orElse(List.of()).isEmpty()) {
+        if (settings.hasAgentKey()) {
             return login("agent", "");
         }
         return protectedKeys.isEmpty() ? login("password", "") : login("key", protectedKeys.getFirst());

@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.port.LocalSshSettings;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,7 @@ class NodeLoginTest {
                 .filter(name -> !name.equals(keyFile))
                 .forEach(name -> makeUnreadable("~/.ssh/" + name));
         page.adapters.hosts.encryptedKeys.add(encrypted ? "~/.ssh/" + keyFile : "");
-        page.adapters.ssh.setAgentKeys(
-                Optional.of(agent ? List.of(new LocalSshSettings.AgentKey("ssh-ed25519", "", "")) : List.of()));
+        page.adapters.ssh.setHasAgentKey(agent);
         page.enter("");
         assertEquals(new Ssh("admin", "", login, key, "", ""), page.draft.get().ssh());
     }
