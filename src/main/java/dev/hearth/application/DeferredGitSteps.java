@@ -65,14 +65,7 @@ public record DeferredGitSteps(Set<StepId> steps, List<Problem> problems) {
                                     .filter(ordinal -> plan.info(ordinal).node() != null)
                                     .isEmpty())) {
                 steps.add(step);
-                problems.add(new Problem(
-                        problem.code(),
-                        Severity.SHOULD_FIX,
-                        problem.field(),
-                        problem.args(),
-                        problem.messageArgs(),
-                        problem.detail(),
-                        problem.retry()));
+                problems.add(problem.withSeverity(Severity.SHOULD_FIX));
             }
         });
         return new DeferredGitSteps(Set.copyOf(steps), List.copyOf(problems));

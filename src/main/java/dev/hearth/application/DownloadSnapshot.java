@@ -44,7 +44,7 @@ public final class DownloadSnapshot {
 
     /**
      * Plans the download. The passphrase must open the recovery kit and the previous file, if they exist, so that a
-     * typo cannot replace a usable backup with one that nobody can open.
+     * typo cannot replace a usable backup with one that cannot be opened.
      */
     public PreparedPlan plan(ClusterSpec spec, Path path, SecretRef passphrase)
             throws ProblemException, InterruptedException {

@@ -8,9 +8,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.manifest.SecretManifest;
-import dev.hearth.provision.context.ApiFailover;
-import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.health.LocalKubeconfig;
 import dev.hearth.provision.sealedsecrets.ActiveSealingCertificate;
 import dev.hearth.sealing.SealingCertificate;
 import dev.hearth.sealing.SealingScope;
@@ -93,12 +90,7 @@ public final class SealSecret {
     public String seal(ClusterSpec spec, Secret input, Optional<Scope> scope, Optional<String> namespace)
             throws ProblemException, InterruptedException {
         List<SecretManifest> secrets = SecretManifest.parseAll(input);
-        StepPorts stepPorts = ports.forSteps(spec);
-        SealingCertificate certificate = ApiFailover.call(
-                spec,
-                stepPorts,
-                LocalKubeconfig.loadOrFetch(spec, stepPorts, ports.now()),
-                ActiveSealingCertificate::read);
+        SealingCertificate certificate = ports.callApi(spec, ActiveSealingCertificate::read);
         List<String> documents = new ArrayList<>();
         for (SecretManifest secret : secrets) {
             documents.add(secret.seal(certificate, scope.map(selected -> selected.sealingScope), namespace)

@@ -42,16 +42,15 @@ import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.clock.AcceleratedClock;
 import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.support.FileTrees;
 import dev.hearth.support.VerificationCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The adapters for Practice mode. The plans, engine and preflight checks are real; the homelab is simulated. */
 public final class PracticeAdapters implements Adapters {
@@ -217,11 +216,8 @@ public final class PracticeAdapters implements Adapters {
     @Override
     public void close() {
         homelab.closeWatches();
-        try (Stream<Path> all = Files.walk(folder)) {
-            List<Path> paths = all.sorted(Comparator.reverseOrder()).toList();
-            for (Path path : paths) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            FileTrees.delete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.fault.FaultScenarios;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.util.Optional;
 
@@ -47,7 +48,7 @@ record PracticeFaultSwitch(SimulatedHomelab homelab, SimulatedFault fault) imple
 
     @Override
     public Optional<FieldPath> relatedField() {
-        return homelab.relatedField(fault);
+        return FaultScenarios.relatedField(fault);
     }
 
     @Override

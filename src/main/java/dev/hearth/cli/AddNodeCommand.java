@@ -24,10 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hearth add-node}: checks a new machine, shows the changes and joins it to the cluster. */
-@Command(
-        name = "add-node",
-        mixinStandardHelpOptions = true,
-        description = "Add a node to the plan file, show the changes, and join it to the cluster.")
+@Command(name = "add-node", description = "Add a node to the plan file, show the changes, and join it to the cluster.")
 final class AddNodeCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();

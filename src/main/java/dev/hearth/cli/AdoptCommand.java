@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth adopt}: generates a plan file from an existing cluster. */
 @Command(
         name = "adopt",
-        mixinStandardHelpOptions = true,
         description =
                 "Generate a plan file from an existing k3s cluster (read-only). Exit code 2: the plan file needs to be completed.")
 final class AdoptCommand extends Subcommand {

@@ -13,10 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hearth apply}: builds the cluster or brings it in line with the plan file. */
-@Command(
-        name = "apply",
-        mixinStandardHelpOptions = true,
-        description = "Build the cluster, or update an existing one to match the plan file.")
+@Command(name = "apply", description = "Build the cluster, or update an existing one to match the plan file.")
 final class ApplyCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();

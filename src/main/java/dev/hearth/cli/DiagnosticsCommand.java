@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth diagnostics}: saves an archive for a bug report. */
 @Command(
         name = "diagnostics",
-        mixinStandardHelpOptions = true,
         description =
                 "Save the plan, logs and cluster state, without secrets, in a ZIP archive for a bug report. Changes no nodes.")
 final class DiagnosticsCommand extends Subcommand {

@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth dns}: checks the cluster's host names, and optionally creates their wildcard record. */
 @Command(
         name = "dns",
-        mixinStandardHelpOptions = true,
         description =
                 "Check that the cluster's host names resolve on this computer. Exit code 0: they do, 1: they do not.")
 final class DnsCommand extends Subcommand {

@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth example-app}: deploys the example app through Git, or removes it. */
 @Command(
         name = "example-app",
-        mixinStandardHelpOptions = true,
         description =
                 "Commit an example app with an IngressRoute and a SealedSecret, and wait until its HTTPS URL responds.")
 final class ExampleAppCommand extends Subcommand {

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth export}: writes a plan as a shell script. It contacts no node and needs no secrets. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         description =
                 "Export the plan of a new cluster as a shell script that builds it without Hearth. Changes no nodes.")
 final class ExportCommand extends Subcommand {

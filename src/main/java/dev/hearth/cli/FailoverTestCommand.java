@@ -10,7 +10,6 @@ import picocli.CommandLine.Mixin;
 /** {@code hearth failover-test} (alias {@code hearth drill}): tests the failover of the VIP, HTTPS and cluster DNS. */
 @Command(
         name = "failover-test",
-        mixinStandardHelpOptions = true,
         aliases = "drill",
         description =
                 "Move the control-plane virtual IP (VIP), stop a Traefik and a CoreDNS pod, and measure the downtime"

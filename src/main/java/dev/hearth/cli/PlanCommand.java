@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 /** {@code hearth plan}: shows the changes that {@code apply} would make. */
 @Command(
         name = "plan",
-        mixinStandardHelpOptions = true,
         description = "Show the changes that apply would make (dry run) and run the preflight checks."
                 + " Exit code 0: no changes, 2: changes pending, 3: apply would refuse.")
 final class PlanCommand extends Subcommand {

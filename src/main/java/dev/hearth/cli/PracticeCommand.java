@@ -10,10 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code hearth practice}: builds a cluster on the simulated homelab. */
-@Command(
-        name = "practice",
-        mixinStandardHelpOptions = true,
-        description = "Build a cluster on a simulated homelab. No real machines are needed.")
+@Command(name = "practice", description = "Build a cluster on a simulated homelab. No real machines are needed.")
 final class PracticeCommand extends Subcommand {
     @Option(names = "--headless", description = "Run in the terminal instead of opening the window.")
     boolean headless;

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth kit check}: compares a recovery kit with its cluster. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCodes.FINDINGS,
         description =
                 "Check whether a recovery kit can restore the cluster. Exit code 0: yes, 1: no, 2: the kit is out of date, 3: could not be checked.")

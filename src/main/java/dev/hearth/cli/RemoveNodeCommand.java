@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth remove-node}: removes a node from the cluster and from the plan file. */
 @Command(
         name = "remove-node",
-        mixinStandardHelpOptions = true,
         description = "Drain a node, remove its etcd member, uninstall k3s from it, and delete it from the plan file.")
 final class RemoveNodeCommand extends Subcommand {
     @Mixin

@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth repair}: corrects drift in an existing cluster. */
 @Command(
         name = "repair",
-        mixinStandardHelpOptions = true,
         description = "Correct configuration drift in an existing cluster. Never creates a new cluster.")
 final class RepairCommand extends Subcommand {
     @Mixin

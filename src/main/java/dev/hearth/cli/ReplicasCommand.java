@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "replicas",
-        mixinStandardHelpOptions = true,
         aliases = "copies",
         description =
                 "Suggest higher replica counts for clusters with three or more nodes. Exit code 2: there are suggestions.")

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth restart-node}: reboots one node, or all nodes in turn. */
 @Command(
         name = "restart-node",
-        mixinStandardHelpOptions = true,
         description =
                 "Reboot a node safely, for example after an OS update: check quorum, drain, reboot, wait, and uncordon. If it is interrupted, run the same command again to resume.")
 final class RestartNodeCommand extends Subcommand {

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth seal}: turns a Secret into a SealedSecret. Standard output carries nothing but the YAML. */
 @Command(
         name = "seal",
-        mixinStandardHelpOptions = true,
         description =
                 "Encrypt a Secret manifest as a SealedSecret that is safe to commit, like kubeseal. Changes nothing in the cluster.")
 final class SealCommand extends Subcommand {

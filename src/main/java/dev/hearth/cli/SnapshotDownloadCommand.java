@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth snapshot download}: saves an encrypted etcd snapshot on this computer. */
 @Command(
         name = "download",
-        mixinStandardHelpOptions = true,
         description =
                 "Take an etcd snapshot and save it on this computer, encrypted with the recovery kit's passphrase. Volume data is not included.")
 final class SnapshotDownloadCommand extends Subcommand {

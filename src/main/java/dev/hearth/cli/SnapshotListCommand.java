@@ -11,7 +11,6 @@ import picocli.CommandLine.Mixin;
 /** {@code hearth snapshot list}: lists the etcd snapshots. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         description =
                 "List the etcd snapshots on all servers, newest first. Exit code 1: a server could not be queried.")
 final class SnapshotListCommand extends Subcommand {

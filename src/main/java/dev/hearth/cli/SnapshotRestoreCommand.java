@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code hearth snapshot restore}: restores an etcd snapshot. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description =
                 "Restore the cluster from an etcd snapshot. All later changes are lost, and volume data is not restored. If the restore is interrupted, run the same command again to resume.")
 final class SnapshotRestoreCommand extends Subcommand {

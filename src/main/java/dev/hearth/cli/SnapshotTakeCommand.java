@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code hearth snapshot take}: takes an etcd snapshot. */
-@Command(name = "take", mixinStandardHelpOptions = true, description = "Take an etcd snapshot on a running server.")
+@Command(name = "take", description = "Take an etcd snapshot on a running server.")
 final class SnapshotTakeCommand extends Subcommand {
     @Mixin
     PlanOptions input = new PlanOptions();

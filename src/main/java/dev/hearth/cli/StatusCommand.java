@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth status}: prints the health of a cluster and of its apps, and optionally its drift. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCodes.FINDINGS,
         description =
                 "Check the health of a cluster, its nodes and your apps. Exit code 0: healthy, 1: degraded, 2: broken, 3: could not be checked. Apps do not affect the exit code.")

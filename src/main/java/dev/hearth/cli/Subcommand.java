@@ -2,10 +2,12 @@
 package dev.hearth.cli;
 
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A subcommand of {@code hearth}. Picocli fills in its options, and {@link CommandDispatcher} runs it. */
+@Command(mixinStandardHelpOptions = true)
 abstract sealed class Subcommand implements Callable<Integer>
         permits AddNodeCommand,
                 AdoptCommand,

@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth uninstall}: destroys a cluster. */
 @Command(
         name = "uninstall",
-        mixinStandardHelpOptions = true,
         description = "Destroy the cluster: remove k3s and all files that Hearth wrote from every node.")
 final class UninstallCommand extends Subcommand {
     @Mixin

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code hearth upgrade}: upgrades k3s and the components. */
 @Command(
         name = "upgrade",
-        mixinStandardHelpOptions = true,
         description =
                 "Upgrade k3s by at most one minor version, then the components. Takes an etcd snapshot and upgrades one node at a time.")
 final class UpgradeCommand extends Subcommand {

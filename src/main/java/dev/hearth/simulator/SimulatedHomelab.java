@@ -6,7 +6,6 @@ import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
-import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.execution.EngineClock;
@@ -36,7 +35,6 @@ import dev.hearth.simulator.workstation.SimulatedRecoveryKits;
 import dev.hearth.simulator.workstation.SimulatedSnapshotFiles;
 import dev.hearth.simulator.workstation.SimulatedSshConfig;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,10 +125,7 @@ public final class SimulatedHomelab {
      * if there is no cluster.
      */
     public void targetVipOf(ClusterDraft plan) {
-        world.withLock(now -> {
-            effectiveVip(plan).ifPresent(world::setContestedVip);
-            return plan;
-        });
+        world.update(now -> effectiveVip(plan).ifPresent(world::setContestedVip));
     }
 
     /**
@@ -146,6 +141,10 @@ public final class SimulatedHomelab {
                         .isEmpty());
     }
 
+    private SimulatedNode requireNode(String name) {
+        return world.findNode(name).orElseThrow(() -> new IllegalArgumentException("no " + name));
+    }
+
     private Optional<Ipv4> effectiveVip(ClusterDraft plan) {
         return world.cluster()
                 .kubeVip()
@@ -155,10 +154,7 @@ public final class SimulatedHomelab {
 
     /** Turns a fault on or off. */
     public void setFault(SimulatedFault fault, boolean on) {
-        world.withLock(now -> {
-            world.setFault(fault, on, now);
-            return on;
-        });
+        world.update(now -> world.setFault(fault, on, now));
     }
 
     /** Returns whether a fault can be injected now. */
@@ -169,14 +165,6 @@ public final class SimulatedHomelab {
     /** Provides a DNS credential whenever none has been entered, so that users of Practice mode need not invent one. */
     public void provideDefaultDnsCredential() {
         secrets.provideDefaultDnsCredential();
-    }
-
-    /**
-     * Returns a field on the wizard page whose settings trigger the fault, or empty if the default plan triggers it
-     * anyway.
-     */
-    public Optional<FieldPath> relatedField(SimulatedFault fault) {
-        return FaultScenarios.relatedField(fault);
     }
 
     /**
@@ -199,50 +187,28 @@ public final class SimulatedHomelab {
 
     /** Force-applies an object as a field manager other than Hearth. */
     void forceApply(KubernetesManifest manifest, String manager) {
-        world.withLock(now -> {
-            world.cluster().objectStore().forceApply(manifest, manager, now);
-            return manifest;
-        });
+        world.update(now -> world.cluster().objectStore().forceApply(manifest, manager, now));
     }
 
     /** Simulates a manual edit of the command line in a node's k3s unit. */
     void setK3sCommand(String node, String commandLine) {
-        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-        world.withLock(now -> {
-            target.service().setCommand(commandLine);
-            return commandLine;
-        });
+        world.update(now -> requireNode(node).service().setCommand(commandLine));
     }
 
     /** Changes a node's host name, and thereby the name of its Node. Call this only before a cluster exists. */
     public void renameHost(String node, String name) {
-        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-        world.withLock(now -> {
-            target.rename(name);
-            return name;
-        });
+        world.update(now -> requireNode(node).rename(name));
     }
 
     /** Turns a node's power on or off. */
     public void setPower(String node, boolean on) {
-        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-        world.withLock(now -> {
-            if (on) {
-                target.powerOn(now);
-            } else {
-                target.powerOff();
-            }
-            return on;
-        });
+        SimulatedNode target = requireNode(node);
+        world.update(on ? target::powerOn : now -> target.powerOff());
     }
 
     /** Reinstalls or replaces a node without the cluster's knowledge. The node must be powered off. */
     public void reinstall(String node) {
-        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-        world.withLock(now -> {
-            target.reinstall(world);
-            return target;
-        });
+        world.update(now -> requireNode(node).reinstall(world));
     }
 
     /**
@@ -250,11 +216,7 @@ public final class SimulatedHomelab {
      * powered off.
      */
     public void replaceDataDisk(String node) {
-        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
-        world.withLock(now -> {
-            target.replaceDataDisk();
-            return target;
-        });
+        world.update(now -> requireNode(node).replaceDataDisk());
     }
 
     /**
@@ -318,11 +280,6 @@ public final class SimulatedHomelab {
     /** Returns the path that is displayed for a cluster's kubeconfig. No file is written there. */
     public Path kubeconfig(String cluster) {
         return HOME.resolve(Path.of(".local", "share", "hearth", "clusters", cluster, "kubeconfig"));
-    }
-
-    /** Records that a run on a cluster succeeded. */
-    public void markBuilt(String name, Instant at) {
-        clusters.markBuilt(name, at);
     }
 
     public ClusterStore clusters() {

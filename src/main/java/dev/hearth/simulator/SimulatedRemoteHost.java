@@ -166,10 +166,7 @@ final class SimulatedRemoteHost implements RemoteHost {
                     .withArg("path", source)
                     .asException();
         }
-        world.withLock(now -> {
-            node.write(target, new SimulatedNode.FileContent(Secret.of(content), mode), now);
-            return true;
-        });
+        world.update(now -> node.write(target, new SimulatedNode.FileContent(Secret.of(content), mode), now));
     }
 
     /**

@@ -136,8 +136,8 @@ final class Fabric8KubernetesObjects implements KubernetesObjects {
         List<String> internal = new ArrayList<>();
         for (LiveObject entry :
                 get(ref).map(found -> found.items("status", "addresses")).orElse(List.of())) {
-            String type = entry.text("type").orElse("");
-            String value = entry.text("address").orElse("");
+            String type = entry.textOrEmpty("type");
+            String value = entry.textOrEmpty("address");
             if (type.equals("InternalIP")) {
                 value = Ipv4.parse(value).isPresent() ? address.toString() : value;
                 internal.add(value);
@@ -250,8 +250,8 @@ final class Fabric8KubernetesObjects implements KubernetesObjects {
                 new ObjectRef(
                         apiVersion,
                         kind,
-                        item.text("metadata", "namespace").orElse(""),
-                        item.text("metadata", "name").orElse("")),
+                        item.textOrEmpty("metadata", "namespace"),
+                        item.textOrEmpty("metadata", "name")),
                 item.content());
     }
 }

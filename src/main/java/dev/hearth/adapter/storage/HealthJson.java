@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.NodeHealth;
@@ -19,7 +18,6 @@ import java.util.TreeSet;
 
 /** Formats a cluster's health as a JSON line in the style of {@link EventJson}. */
 public final class HealthJson {
-    private final ObjectMapper mapper = new ObjectMapper();
 
     /**
      * Returns a line such as
@@ -33,10 +31,10 @@ public final class HealthJson {
      * @param inSync whether no drift was found in anything that was checked
      */
     public String toLine(Instant at, ClusterHealth health, boolean inSync) {
-        ObjectNode json = mapper.createObjectNode();
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("at", at.toString())
                 .put("event", "health")
-                .put("level", JsonEnumNames.toKebabCase(health.level(inSync)))
+                .put("level", EnumIds.of(health.level(inSync)))
                 .put("api", health.apiReachable())
                 .put("pages", health.ingressReachable())
                 .put("servers", health.servers().servers())
@@ -68,16 +66,12 @@ public final class HealthJson {
             ArrayNode apps = json.putArray("apps");
             found.forEach(app -> write(app, apps.addObject()));
         });
-        try {
-            return mapper.writeValueAsString(json);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialize the cluster health as JSON", e);
-        }
+        return json.toString();
     }
 
     private static void write(ComponentHealth component, ObjectNode json) {
         json.put("id", component.id().value())
-                .put("state", JsonEnumNames.toKebabCase(component.state()))
+                .put("state", EnumIds.of(component.state()))
                 .put("version", component.version())
                 .put("figure", component.keyFigure().english());
         write(component.problems(), json.putArray("problems"));

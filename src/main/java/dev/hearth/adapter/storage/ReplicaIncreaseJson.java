@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import java.time.Instant;
 
 /** Formats a proposed replica increase as a JSON line in the style of {@link EventJson}. */
 public final class ReplicaIncreaseJson {
-    private final ObjectMapper mapper = new ObjectMapper();
 
     /**
      * Returns a line such as
@@ -18,7 +16,7 @@ public final class ReplicaIncreaseJson {
      * 2","after":"instances: 3"}]}}.
      */
     public String toLine(Instant at, ReplicaIncrease increase) {
-        ObjectNode json = mapper.createObjectNode();
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
         ArrayNode lines = json.put("at", at.toString())
                 .put("event", "copies")
                 .put("what", increase.target().id())
@@ -29,10 +27,6 @@ public final class ReplicaIncreaseJson {
                         .put("line", line.number())
                         .put("before", line.before().strip())
                         .put("after", line.after().strip()));
-        try {
-            return mapper.writeValueAsString(json);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot serialize the replica increase as JSON", e);
-        }
+        return json.toString();
     }
 }

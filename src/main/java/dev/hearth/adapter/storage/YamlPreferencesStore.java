@@ -4,6 +4,7 @@ package dev.hearth.adapter.storage;
 import dev.hearth.adapter.YamlReadException;
 import dev.hearth.adapter.YamlTextRepair;
 import dev.hearth.adapter.YamlTree;
+import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -58,9 +59,9 @@ public final class YamlPreferencesStore implements PreferencesStore {
         YamlSettingsDocument document = loadDocument();
         parse(document);
         document.put("schema", String.valueOf(SCHEMA));
-        document.put("theme", JsonEnumNames.toKebabCase(newPreferences.theme()));
-        document.put("language", JsonEnumNames.toKebabCase(newPreferences.language()));
-        document.put("motion", JsonEnumNames.toKebabCase(newPreferences.animations()));
+        document.put("theme", EnumIds.of(newPreferences.theme()));
+        document.put("language", EnumIds.of(newPreferences.language()));
+        document.put("motion", EnumIds.of(newPreferences.animations()));
         document.put(
                 "data-folder",
                 newPreferences.dataDirectory().map(Path::toString).orElse(""));

@@ -29,6 +29,10 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
                 .map(String::valueOf);
     }
 
+    public String textOrEmpty(String... path) {
+        return text(path).orElse("");
+    }
+
     /** Returns the number at a path, or 0 if there is none. */
     public long number(String... path) {
         return value(path)
@@ -80,13 +84,18 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
                 .map(each -> new Condition(
                         type,
                         each.text("status").orElse("Unknown"),
-                        each.text("reason").orElse(""),
-                        each.text("message").orElse(""),
+                        each.textOrEmpty("reason"),
+                        each.textOrEmpty("message"),
                         each.number("observedGeneration")));
     }
 
+    /** Returns whether a status condition is present and {@code True}. */
+    public boolean isConditionTrue(String type) {
+        return condition(type).filter(Condition::isTrue).isPresent();
+    }
+
     public String uid() {
-        return text("metadata", "uid").orElse("");
+        return textOrEmpty("metadata", "uid");
     }
 
     public long generation() {

@@ -24,15 +24,14 @@ public record EvictablePods(List<LiveObject> pods) {
         return new EvictablePods(objects.list("v1", "Pod", "", "").stream()
                 .filter(pod -> pod.text("spec", "nodeName").filter(node::equals).isPresent())
                 .filter(pod -> pod.items("metadata", "ownerReferences").stream()
-                        .noneMatch(owner ->
-                                owner.text("kind").filter("DaemonSet"::equals).isPresent()))
+                        .noneMatch(owner -> owner.textOrEmpty("kind").equals("DaemonSet")))
                 .filter(pod -> !pod.stringMap("metadata", "annotations").containsKey(MIRROR_ANNOTATION))
                 .filter(pod -> !isFinished(pod))
                 .toList());
     }
 
     static boolean isFinished(LiveObject pod) {
-        return FINISHED_PHASES.contains(pod.text("status", "phase").orElse(""));
+        return FINISHED_PHASES.contains(pod.textOrEmpty("status", "phase"));
     }
 
     /** Returns the pods that a controller recreates. */
@@ -75,7 +74,7 @@ public record EvictablePods(List<LiveObject> pods) {
         return pod.items("spec", "containers").stream()
                 .flatMap(container -> container.items("volumeMounts").stream())
                 .filter(mount -> mount.text("name").equals(volume))
-                .map(mount -> mount.text("mountPath").orElse(""))
+                .map(mount -> mount.textOrEmpty("mountPath"))
                 .distinct()
                 .toList()
                 .equals(List.of("/tmp"));

@@ -23,11 +23,11 @@ public final class NodeObjects {
     private NodeObjects() {}
 
     public static boolean isReady(LiveObject node) {
-        return node.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return node.isConditionTrue("Ready");
     }
 
     public static boolean isCordoned(LiveObject node) {
-        return node.text("spec", "unschedulable").filter("true"::equals).isPresent();
+        return node.textOrEmpty("spec", "unschedulable").equals("true");
     }
 
     /** Returns the flags that k3s was started with, or empty if the Node has no such annotation. */
@@ -86,8 +86,8 @@ public final class NodeObjects {
     }
 
     private static boolean isTolerated(LiveObject taint, List<LiveObject> tolerations) {
-        String key = taint.text("key").orElse("");
-        String effect = taint.text("effect").orElse("");
+        String key = taint.textOrEmpty("key");
+        String effect = taint.textOrEmpty("effect");
         return effect.equals("PreferNoSchedule")
                 || STARTUP_TAINTS.contains(key)
                 || tolerations.stream()

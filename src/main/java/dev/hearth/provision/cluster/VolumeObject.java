@@ -26,8 +26,8 @@ public record VolumeObject(LiveObject object) {
     public Optional<String> node() {
         List<String> hosts = object.items("spec", "nodeAffinity", "required", "nodeSelectorTerms").stream()
                 .flatMap(term -> term.items("matchExpressions").stream())
-                .filter(match -> match.text("key").equals(Optional.of(HOSTNAME_LABEL))
-                        && match.text("operator").equals(Optional.of("In")))
+                .filter(match -> match.textOrEmpty("key").equals(HOSTNAME_LABEL)
+                        && match.textOrEmpty("operator").equals("In"))
                 .flatMap(match -> match.stringList("values").stream())
                 .distinct()
                 .toList();
@@ -44,12 +44,9 @@ public record VolumeObject(LiveObject object) {
     /** Returns the claim that uses the volume. A Released volume still names its deleted claim. */
     public Optional<ObjectRef> claim() {
         return object.text("spec", "claimRef", "name")
-                .filter(name -> !object.text("status", "phase").equals(Optional.of("Released")))
+                .filter(name -> !object.textOrEmpty("status", "phase").equals("Released"))
                 .map(name -> new ObjectRef(
-                        "v1",
-                        "PersistentVolumeClaim",
-                        object.text("spec", "claimRef", "namespace").orElse(""),
-                        name));
+                        "v1", "PersistentVolumeClaim", object.textOrEmpty("spec", "claimRef", "namespace"), name));
     }
 
     /** Returns whether a provisioner created the volume, so that a new claim gets a new one. */
@@ -59,8 +56,8 @@ public record VolumeObject(LiveObject object) {
 
     /** Returns whether the volume is a plain directory that the local-path provisioner of k3s created. */
     public boolean isLocalPath() {
-        return object.text("metadata", "annotations", PROVISIONER_ANNOTATION)
-                .equals(Optional.of("rancher.io/local-path"));
+        return object.textOrEmpty("metadata", "annotations", PROVISIONER_ANNOTATION)
+                .equals("rancher.io/local-path");
     }
 
     /** Returns whether a pod mounts the volume. */
@@ -77,7 +74,7 @@ public record VolumeObject(LiveObject object) {
         return new LocalVolume(
                 object.ref().name(),
                 claim().map(claim -> claim.namespace() + "/" + claim.name()).orElse(""),
-                object.text("spec", "capacity", "storage").orElse(""),
+                object.textOrEmpty("spec", "capacity", "storage"),
                 path(),
                 pods.stream()
                         .filter(this::isUsedBy)

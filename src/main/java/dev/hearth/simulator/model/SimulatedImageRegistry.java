@@ -52,12 +52,10 @@ final class SimulatedImageRegistry {
         ObjectRef pod = new ObjectRef("v1", "Pod", TraefikManifests.NAMESPACE, "traefik-practice");
         String image = workload.items("spec", "template", "spec", "containers")
                 .getFirst()
-                .text("image")
-                .orElse("");
+                .textOrEmpty("image");
         String name = workload.items("spec", "template", "spec", "containers")
                 .getFirst()
-                .text("name")
-                .orElse("");
+                .textOrEmpty("name");
         return Optional.of(new LiveObject(
                 pod,
                 Map.of(

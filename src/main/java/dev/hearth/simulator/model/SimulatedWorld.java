@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,14 @@ public final class SimulatedWorld {
             cluster.tick(lastTick);
         }
         return action.run(lastTick);
+    }
+
+    /** Like {@link #withLock}, for an action without a result. */
+    public void update(Consumer<Instant> action) {
+        withLock(now -> {
+            action.accept(now);
+            return now;
+        });
     }
 
     /** Returns the exact time, whereas {@link #withLock} passes the time of the last tick. */
