@@ -19,15 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats the health of the components, nodes and apps for {@code hearth status}. */
-final class ComponentHealthReport {
-    private final ClusterHealth health;
-    private final Texts texts;
-
-    ComponentHealthReport(ClusterHealth health, Texts texts) {
-        this.health = health;
-        this.texts = texts;
-    }
-
+record ComponentHealthReport(ClusterHealth health, Texts texts) {
     /** Returns the root cause with its fix and an empty line, or nothing if the platform has no fault. */
     List<String> conditionLines() {
         return health.condition()
@@ -161,12 +153,9 @@ final class ComponentHealthReport {
                 .map(key -> texts.get(
                         key,
                         Map.of(
-                                "file",
-                                plan,
-                                "node",
-                                condition.map(ClusterCondition::node).orElse(""),
-                                "lost",
-                                lost)));
+                                "file", plan,
+                                "node", condition.map(ClusterCondition::node).orElse(""),
+                                "lost", lost)));
     }
 
     private String name(ComponentHealth component) {

@@ -22,23 +22,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Prints the most likely causes of the failed steps of a run, like the failure card in the window. */
-final class LikelyCausePrinter {
+record LikelyCausePrinter(
+        FailureDiagnostics diagnostics, InstantSource clock, PreparedPlan prepared, Terminal terminal) {
     /** Diagnosing five nodes takes up to 15 s, and a command should not end much later than its run. */
     private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(30);
     /** A diagnosis that takes longer is announced, because a silent terminal appears to hang. */
     private static final Duration PROGRESS_MESSAGE_DELAY = Duration.ofMillis(500);
-
-    private final FailureDiagnostics diagnostics;
-    private final InstantSource clock;
-    private final PreparedPlan prepared;
-    private final Terminal terminal;
-
-    LikelyCausePrinter(FailureDiagnostics diagnostics, InstantSource clock, PreparedPlan prepared, Terminal terminal) {
-        this.diagnostics = diagnostics;
-        this.clock = clock;
-        this.prepared = prepared;
-        this.terminal = terminal;
-    }
 
     /**
      * Diagnoses the nodes, with a timeout, and prints the causes. Prints nothing for failures that already state their

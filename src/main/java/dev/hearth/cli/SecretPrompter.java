@@ -24,19 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Prompts for missing secrets, each by its name in the secrets file. Without a terminal it does not prompt, and the
  * code that needs the secret reports it as missing.
  */
-final class SecretPrompter {
-    private final SecretStore store;
-    private final RemoteHosts hosts;
-    private final Texts texts;
-    private final Prompt prompt;
-
-    SecretPrompter(SecretStore store, RemoteHosts hosts, Texts texts, Prompt prompt) {
-        this.store = store;
-        this.hosts = hosts;
-        this.texts = texts;
-        this.prompt = prompt;
-    }
-
+record SecretPrompter(SecretStore store, RemoteHosts hosts, Texts texts, Prompt prompt) {
     static SecretPrompter create(SecretStore store, RemoteHosts hosts, Terminal terminal) {
         return new SecretPrompter(store, hosts, terminal.texts(), name -> readPassword(System.console(), name));
     }
@@ -177,11 +165,7 @@ final class SecretPrompter {
 
     /** Reads input without echoing it. */
     interface Prompt {
-        /**
-         * Prompts for one secret.
-         *
-         * @return the input, or null if there is no terminal
-         */
+        /** @return the input, or null if there is no terminal */
         char @Nullable [] read(String name);
     }
 }

@@ -15,13 +15,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /** Opens clients for the simulated cluster's API. */
-final class SimulatedClusterApis implements KubernetesApiFactory {
+record SimulatedClusterApis(SimulatedWorld world) implements KubernetesApiFactory {
     private static final String SERVER = "https://127.0.0.1:6443";
-    private final SimulatedWorld world;
-
-    SimulatedClusterApis(SimulatedWorld world) {
-        this.world = world;
-    }
 
     @Override
     public KubernetesApi open(String address, Secret kubeconfig) throws ProblemException {

@@ -24,15 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The simulated Git remotes. Every URL in a plan refers to the same repository. */
-final class SimulatedGitRemotes implements GitRemoteFactory {
+record SimulatedGitRemotes(SimulatedWorld world, RemoteHosts hosts) implements GitRemoteFactory {
     private static final Duration ROUND_TRIP = Duration.ofMillis(400);
-    private final SimulatedWorld world;
-    private final RemoteHosts hosts;
-
-    SimulatedGitRemotes(SimulatedWorld world, RemoteHosts hosts) {
-        this.world = world;
-        this.hosts = hosts;
-    }
 
     @Override
     public GitRemote open(GitTarget target, Path folder) {

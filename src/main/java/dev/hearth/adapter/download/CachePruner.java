@@ -18,18 +18,11 @@ import org.slf4j.LoggerFactory;
  * <p>Each use is recorded in {@code used/<sha256>}. The file's own timestamps cannot serve, because a change of its
  * modification time triggers a new verification, and many file systems do not record access times.
  */
-final class CachePruner {
-
+record CachePruner(Path root) {
     private static final Logger LOG = LoggerFactory.getLogger(CachePruner.class);
 
     private static final Duration MAX_UNUSED = Duration.ofDays(90);
     private static final Duration MAX_PARTIAL_AGE = Duration.ofDays(14);
-
-    private final Path root;
-
-    CachePruner(Path root) {
-        this.root = root;
-    }
 
     /** Records that a file in {@code content/} is in use. A read-only cache is not an error. */
     void recordUse(Path file) {

@@ -27,28 +27,19 @@ import org.jspecify.annotations.Nullable;
  * precedence, that is the mirror's file, the file named in the plan, the file saved with the cluster, or the built-in
  * file.
  */
-final class ReleasesLoader {
+record ReleasesLoader(HttpDownloader http) {
     private static final String FILE_NAME = "releases.yaml";
     /** An opaque URI, so that a relative URL in the built-in file does not resolve. */
     private static final URI BUILT_IN = URI.create("hearth:" + FILE_NAME);
 
     private static final FieldPath MIRROR = FieldPath.of("mirror");
     private static final FieldPath RELEASES = FieldPath.of("releases");
-    private final HttpDownloader http;
-
-    ReleasesLoader(HttpDownloader http) {
-        this.http = http;
-    }
 
     Releases read(DownloadSources sources) throws ProblemException, InterruptedException {
         return read(sources, Optional.empty());
     }
 
-    /**
-     * Loads the releases.
-     *
-     * @param clusterFile the file that the cluster was built with, which may not exist
-     */
+    /** @param clusterFile the file that the cluster was built with, which may not exist */
     Releases read(DownloadSources sources, Optional<Path> clusterFile) throws ProblemException, InterruptedException {
         URI mirror = sources.mirror() == null ? null : parseMirror(sources.mirror());
         if (mirror != null) {

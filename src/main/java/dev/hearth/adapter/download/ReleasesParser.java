@@ -33,8 +33,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Parses a releases.yaml strictly. An unknown or duplicate key is an error, reported with its line number. */
-final class ReleasesParser {
+/**
+ * Parses a releases.yaml strictly. An unknown or duplicate key is an error, reported with its line number.
+ *
+ * @param source the file's path or URL, for error messages
+ */
+record ReleasesParser(String source, ReleaseUrlResolver urlResolver) {
     private static final ObjectReader YAML = YAMLMapper.builder(YAMLFactory.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
@@ -43,15 +47,6 @@ final class ReleasesParser {
             .readerFor(ReleasesYaml.class);
 
     private static final String EXAMPLE_APP = "example-app";
-
-    private final String source;
-    private final ReleaseUrlResolver urlResolver;
-
-    /** @param source the file's path or URL, for error messages */
-    ReleasesParser(String source, ReleaseUrlResolver urlResolver) {
-        this.source = source;
-        this.urlResolver = urlResolver;
-    }
 
     Releases parse(byte[] yaml) throws ProblemException {
         try {

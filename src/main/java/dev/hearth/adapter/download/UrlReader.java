@@ -15,13 +15,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads files from HTTP or file URLs. */
-final class UrlReader {
+record UrlReader(HttpDownloader http) {
     private static final int BUFFER_SIZE = 1 << 18;
-    private final HttpDownloader http;
-
-    UrlReader(HttpDownloader http) {
-        this.http = http;
-    }
 
     /** Reads a small file into memory. Returns empty if it does not exist. */
     Optional<byte[]> readSmallFile(URI uri, TransferListener transfer) throws ProblemException, InterruptedException {
@@ -55,11 +50,7 @@ final class UrlReader {
         }
     }
 
-    /**
-     * Completes the partial download.
-     *
-     * @return whether an earlier download was resumed
-     */
+    /** @return whether an earlier download was resumed */
     boolean download(URI uri, PartialDownload part, TransferListener transfer)
             throws ProblemException, InterruptedException, IOException {
         if (ReleaseUrlResolver.isHttp(uri)) {

@@ -33,17 +33,9 @@ import java.util.Optional;
  * Accesses Kubernetes objects as untyped maps. Many kinds are custom resources that the components install, so there
  * are no model classes for them.
  */
-final class Fabric8KubernetesObjects implements KubernetesObjects {
+record Fabric8KubernetesObjects(KubernetesClient client, ApiErrorMapper errorMapper) implements KubernetesObjects {
     /** The status of an eviction that a PodDisruptionBudget blocks (Kubernetes, "API-initiated Eviction"). */
     private static final int TOO_MANY_REQUESTS = 429;
-
-    private final KubernetesClient client;
-    private final ApiErrorMapper errorMapper;
-
-    Fabric8KubernetesObjects(KubernetesClient client, ApiErrorMapper errorMapper) {
-        this.client = client;
-        this.errorMapper = errorMapper;
-    }
 
     @Override
     public Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException {

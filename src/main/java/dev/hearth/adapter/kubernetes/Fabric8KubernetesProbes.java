@@ -24,19 +24,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Probes pods and etcd through the API server. */
-final class Fabric8KubernetesProbes implements KubernetesProbes {
+record Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapper) implements KubernetesProbes {
     /** How the API server's proxy reports a failed connection (apimachinery, util/proxy/transport.go). */
     private static final String PROXY_FAILURE = "error trying to reach service";
 
     private static final int ALREADY_EXISTS = 409;
-
-    private final KubernetesClient client;
-    private final ApiErrorMapper errorMapper;
-
-    Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapper) {
-        this.client = client;
-        this.errorMapper = errorMapper;
-    }
 
     @Override
     public Optional<String> findConnectFailure(ObjectRef pod, int port, String path, Duration timeout)

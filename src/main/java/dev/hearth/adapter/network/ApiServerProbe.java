@@ -29,16 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Probes the address where a Kubernetes API server is expected, with the same first requests as a k3s join: /ping, then
  * /cacerts.
  */
-final class ApiServerProbe {
+record ApiServerProbe(int port) {
     private static final int BODY_LIMIT = 1 << 20;
     private static final String CACERTS_PATH = "/cacerts";
     private static final int SAN_DNS_NAME = 2;
     private static final int SAN_IP_ADDRESS = 7;
-    private final int port;
-
-    ApiServerProbe(int port) {
-        this.port = port;
-    }
 
     Optional<ApiPingResult> probe(Ipv4 address, Duration timeout) throws ProblemException, InterruptedException {
         InspectingTrustManager trustManager = new InspectingTrustManager();

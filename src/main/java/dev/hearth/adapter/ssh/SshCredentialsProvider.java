@@ -25,17 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Resolves the user's login method to credentials. Anything missing is reported before connecting. */
-final class SshCredentialsProvider {
-    private final SecretStore secrets;
-    private final SshAgentLocator agentLocator;
-    private final OpenSshEnvironment environment;
-
-    SshCredentialsProvider(SecretStore secrets, SshAgentLocator agentLocator, OpenSshEnvironment environment) {
-        this.environment = environment;
-        this.secrets = secrets;
-        this.agentLocator = agentLocator;
-    }
-
+record SshCredentialsProvider(SecretStore secrets, SshAgentLocator agentLocator, OpenSshEnvironment environment) {
     SshCredentials credentialsFor(SshAccess access) throws ProblemException {
         return switch (access.login()) {
             case SshAccess.Login.KeyFile key ->

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Converts a connection failure to a problem, based on JSch's exception and the state of the transport. It never parses
  * the operating system's messages, which are localized.
  */
-final class SshErrorMapper {
+record SshErrorMapper(SshAccess access, SshTransport transport, HostKeyVerifier verifier) {
     private static final Pattern OFFERED_METHODS = Pattern.compile("Auth (?:fail|cancel) for methods '([^']*)'");
     /**
      * Matches what OpenSSH sends instead of its banner when it is overloaded (MaxStartups) or has penalized the client
@@ -37,21 +37,7 @@ final class SshErrorMapper {
      */
     private static final Pattern TEMPORARY_REFUSAL = Pattern.compile("Exceeded MaxStartups|Not allowed at this time");
 
-    private final SshAccess access;
-    private final SshTransport transport;
-    private final HostKeyVerifier verifier;
-
-    SshErrorMapper(SshAccess access, SshTransport transport, HostKeyVerifier verifier) {
-        this.access = access;
-        this.transport = transport;
-        this.verifier = verifier;
-    }
-
-    /**
-     * Converts the exception.
-     *
-     * @param credentials null if no login was attempted
-     */
+    /** @param credentials null if no login was attempted */
     ProblemException translate(Exception e, @Nullable SshCredentials credentials, LoginPrompts prompts) {
         Problem problem = toProblem(e, credentials, prompts);
         return new ProblemException(problem.detail().isEmpty() ? problem.withDetail(rootMessage(e)) : problem, e);

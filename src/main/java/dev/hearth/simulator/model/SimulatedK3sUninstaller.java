@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Simulates stopping and uninstalling k3s on a node, and lists what remains to be removed. */
-final class SimulatedK3sUninstaller {
+record SimulatedK3sUninstaller(SimulatedWorld world, SimulatedNode node) {
     private static final List<String> FILES = List.of(
             K3sPaths.BINARY,
             K3sPaths.CONFIG,
@@ -18,13 +18,6 @@ final class SimulatedK3sUninstaller {
             K3sPaths.AGENT_TOKEN,
             CgroupV1OptOut.PATH,
             K3sPaths.SYSCTL);
-    private final SimulatedWorld world;
-    private final SimulatedNode node;
-
-    SimulatedK3sUninstaller(SimulatedWorld world, SimulatedNode node) {
-        this.world = world;
-        this.node = node;
-    }
 
     String halt() {
         node.service().stop();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Simulates the node faults that Hearth can fix automatically, and the remediation commands that fix them. A successful
  * command clears the fault.
  */
-final class SimulatedRemediation {
+record SimulatedRemediation(SimulatedWorld world, SimulatedNode node) {
     /** The node on which all remediable faults are injected. */
     static final String FAULTY_NODE = "node2";
 
@@ -39,14 +39,6 @@ final class SimulatedRemediation {
     /** The boot time of the nodes, in seconds since the epoch. */
     private static final long BOOT_EPOCH_SECONDS = 1_790_000_000L;
 
-    private final SimulatedWorld world;
-    private final SimulatedNode node;
-
-    SimulatedRemediation(SimulatedWorld world, SimulatedNode node) {
-        this.world = world;
-        this.node = node;
-    }
-
     /** Returns whether a fault is active and affects the given node. */
     static boolean hasFault(SimulatedWorld world, SimulatedNode node, SimulatedFault fault) {
         return world.hasFault(fault) && node.name().equals(FAULTY_NODE);
@@ -58,7 +50,6 @@ final class SimulatedRemediation {
                 || node.file(USER_RULES_FILE).isPresent();
     }
 
-    /** Returns whether this node's firewall blocks pod traffic from the given node. */
     boolean blocksPodTrafficFrom(SimulatedNode source) {
         return !source.equals(node)
                 && hasFirewall(world, node)

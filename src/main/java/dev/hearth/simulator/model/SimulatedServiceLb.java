@@ -8,14 +8,9 @@ import java.time.Instant;
 import java.util.Map;
 
 /** Simulates the ServiceLB of k3s. Its DaemonSet exists as long as any running server has ServiceLB enabled. */
-final class SimulatedServiceLb {
+record SimulatedServiceLb(SimulatedCluster cluster) {
     private static final ObjectRef DAEMON_SET =
             new ObjectRef("apps/v1", "DaemonSet", "kube-system", "svclb-traefik-practice");
-    private final SimulatedCluster cluster;
-
-    SimulatedServiceLb(SimulatedCluster cluster) {
-        this.cluster = cluster;
-    }
 
     void tick(Instant now) {
         boolean enabled = cluster.servers(now).stream()

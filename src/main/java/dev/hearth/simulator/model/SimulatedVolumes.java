@@ -17,13 +17,7 @@ import java.util.stream.Stream;
  * Simulates the local-path provisioner of k3s. A claim gets a {@code local} volume on the node of its first pod, and
  * the kubelet cannot mount it once its directory is gone. An empty file stands for the directory.
  */
-final class SimulatedVolumes {
-    private final SimulatedCluster cluster;
-
-    SimulatedVolumes(SimulatedCluster cluster) {
-        this.cluster = cluster;
-    }
-
+record SimulatedVolumes(SimulatedCluster cluster) {
     /** Returns the claims that a workload mounts. Most have none, and are not parsed. */
     List<ObjectRef> claimsOf(ObjectRef workload) {
         return Optional.ofNullable(cluster.objects().get(workload))

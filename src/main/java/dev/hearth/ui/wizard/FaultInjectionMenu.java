@@ -12,8 +12,12 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/** Builds the Practice menu of faults that can be injected, grouped by where they show. Active faults are checked. */
-final class FaultInjectionMenu {
+/**
+ * Builds the Practice menu of faults that can be injected, grouped by where they show. Active faults are checked.
+ *
+ * @param idPrefix the prefix of the item ids
+ */
+record FaultInjectionMenu(PracticeGuide guide, Texts texts, String idPrefix) {
     /** The groups in menu order. A fault that no group lists is shown below them. */
     private static final List<Group> GROUPS = List.of(
             new Group(
@@ -60,17 +64,6 @@ final class FaultInjectionMenu {
                             "etcd-disk-full")));
 
     private record Group(String id, List<String> faults) {}
-
-    private final PracticeGuide guide;
-    private final Texts texts;
-    private final String idPrefix;
-
-    /** @param idPrefix the prefix of the item ids */
-    FaultInjectionMenu(PracticeGuide guide, Texts texts, String idPrefix) {
-        this.guide = guide;
-        this.texts = texts;
-        this.idPrefix = idPrefix;
-    }
 
     Menu menu() {
         Menu menu = new Menu(texts.get("fault.menu"), Icon.WRENCH.create());

@@ -19,17 +19,7 @@ import java.util.stream.Stream;
  * Formats address owners (the roles that an IP address has in the plan, such as a node, the VIP or the DHCP range) and
  * their conflicts as text.
  */
-final class AddressOwnerLabels implements SubnetMapLabels {
-    private final Texts texts;
-    private final NetworkScanViewModel scan;
-    private final InstantSource clock;
-
-    AddressOwnerLabels(Texts texts, NetworkScanViewModel scan, InstantSource clock) {
-        this.texts = texts;
-        this.scan = scan;
-        this.clock = clock;
-    }
-
+record AddressOwnerLabels(Texts texts, NetworkScanViewModel scan, InstantSource clock) implements SubnetMapLabels {
     @Override
     public String name() {
         return texts.get("map.table");

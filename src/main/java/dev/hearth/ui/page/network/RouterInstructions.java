@@ -15,16 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Generates router instructions for this plan: the DHCP range and a reservation for each node. */
-final class RouterInstructions {
-    private final Texts texts;
-
-    RouterInstructions(Texts texts) {
-        this.texts = texts;
-    }
-
+record RouterInstructions(Texts texts) {
     /**
-     * Returns the instructions.
-     *
      * @param dhcpRanges the DHCP ranges that the router should use
      * @param occupancy provides the nodes' MAC addresses, where known
      */
