@@ -47,7 +47,6 @@ public final class KnownHosts {
         return keys;
     }
 
-    /** Returns the keys pinned for the name as known_hosts lines. */
     public List<String> pinnedLines(String name) throws ProblemException {
         return pinnedKeys(name).stream().map(key -> formatLine(name, key)).toList();
     }

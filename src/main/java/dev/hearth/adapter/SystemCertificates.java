@@ -34,8 +34,6 @@ final class SystemCertificates {
     private SystemCertificates() {}
 
     /**
-     * Loads the certificates.
-     *
      * @param locations key store types and bundle files; only the first file that exists is read, because it contains
      *     all certificates
      */

@@ -37,11 +37,7 @@ public final class TransferWatchdog implements TransferListener, AutoCloseable {
                 .unstarted(() -> watch(stallAfter.dividedBy(CHECKS_PER_PERIOD)));
     }
 
-    /**
-     * Starts watching.
-     *
-     * @param idleCause the cause to report, unless a failed attempt has revealed a more specific one
-     */
+    /** @param idleCause the cause to report, unless a failed attempt has revealed a more specific one */
     public static TransferWatchdog start(TransferListener listener, Problem idleCause, Duration stallAfter) {
         TransferWatchdog watchdog = new TransferWatchdog(listener, idleCause, stallAfter);
         watchdog.thread.start();

@@ -82,11 +82,7 @@ public final class TrustManagers {
         }
     }
 
-    /**
-     * Creates a trust manager.
-     *
-     * @param trustStore the trusted CAs, or null for the JDK's default or javax.net.ssl.trustStore
-     */
+    /** @param trustStore the trusted CAs, or null for the JDK's default or javax.net.ssl.trustStore */
     private static X509TrustManager createTrustManager(@Nullable KeyStore trustStore) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(trustStore);

@@ -52,8 +52,6 @@ public class RemoveNode {
     }
 
     /**
-     * Plans the removal.
-     *
      * @param spec a specification that contains the node and at least one other server
      * @param acceptedRisks the losses that the user has accepted; a removal that would lose more is refused
      * @param planFile a plan file to remove the node from at the end, in addition to the locally stored plan

@@ -75,8 +75,6 @@ public final class SaveDiagnostics {
     }
 
     /**
-     * A saved archive.
-     *
      * @param files the files in it, apart from its own table of contents
      * @param missing the reason for each file or folder that could not be collected
      */

@@ -41,8 +41,6 @@ public final class SetUpDns {
     }
 
     /**
-     * The outcome.
-     *
      * @param created whether the wildcard record was created just now
      * @param resolves whether every published host name resolves to the ingress IP on this computer
      * @param problems why the record was not created, followed by why a name does not resolve

@@ -79,11 +79,7 @@ final class AdoptCommand extends Subcommand {
     @Mixin
     HostKeyOptions hostKeyOptions = new HostKeyOptions();
 
-    /**
-     * Runs the command.
-     *
-     * @return {@link ExitCodes#CHANGES} if the user must complete the generated plan
-     */
+    /** @return {@link ExitCodes#CHANGES} if the user must complete the generated plan */
     int run(PlanLoader plans, Terminal terminal, ImportCluster importCluster)
             throws ProblemException, InterruptedException {
         Path target = Objects.requireNonNull(file);

@@ -42,10 +42,8 @@ final class ExampleAppCommand extends Subcommand {
             terminal.printMessage(
                     "cli.example-app.ready",
                     Map.of(
-                            "url",
-                            exampleApp.url(platform),
-                            "address",
-                            spec.addresses().traefik()));
+                            "url", exampleApp.url(platform),
+                            "address", spec.addresses().traefik()));
         }
         return exitCode;
     }

@@ -70,7 +70,6 @@ final class PlanRunner {
         this.terminal = terminal;
     }
 
-    /** The result of a run that has ended. */
     record Result(RunEvent.Outcome outcome, RunState state) {
         /** Returns the changes that a dry run announced, or an empty list for a real run. */
         List<PlannedChange> changes() {

@@ -51,11 +51,7 @@ final class RepairReport implements Consumer<JournalEntry> {
         return clusterMissing;
     }
 
-    /**
-     * Prints the report.
-     *
-     * @param succeeded whether the run succeeded; a failed run may have missed drift
-     */
+    /** @param succeeded whether the run succeeded; a failed run may have missed drift */
     void print(Terminal terminal, boolean succeeded) {
         if (reasonsByStep.isEmpty() && succeeded) {
             terminal.printMessage("cli.repair.nothing");

@@ -18,8 +18,6 @@ public sealed interface WindowRequest {
     record PlanFile(Path file) implements WindowRequest {}
 
     /**
-     * Runs the self-check.
-     *
      * @param out receives the result of each check
      * @param includeWindow whether to check the window too
      */

@@ -117,7 +117,6 @@ public interface ArtifactRepository {
         }
     }
 
-    /** The source of a checksum. */
     enum ChecksumSource {
         /** The checksum is pinned in releases.yaml. */
         PINNED,

@@ -29,11 +29,7 @@ public interface ClusterStore {
      */
     List<Problem> loadProblems();
 
-    /**
-     * Loads a draft.
-     *
-     * @throws ProblemException STORE_MISSING, STORE_CORRUPT (the file is set aside), STORE_NEWER
-     */
+    /** @throws ProblemException STORE_MISSING, STORE_CORRUPT (the file is set aside), STORE_NEWER */
     ClusterDraft load(String name) throws ProblemException;
 
     /**

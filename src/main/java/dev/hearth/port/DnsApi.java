@@ -44,10 +44,6 @@ public interface DnsApi extends AutoCloseable {
     @Override
     void close();
 
-    /**
-     * A DNS zone.
-     *
-     * @param name without a trailing dot
-     */
+    /** @param name without a trailing dot */
     record DnsZone(String id, String name) {}
 }

@@ -8,8 +8,6 @@ import java.util.SequencedMap;
 /** Opens connections to Kubernetes API servers. */
 public interface KubernetesApiFactory {
     /**
-     * Opens a connection.
-     *
      * @param address the IPv4 address to connect to on port 6443; the CA in the kubeconfig is pinned
      * @param kubeconfig the content of k3s.yaml
      * @throws ProblemException KUBECONFIG_UNREADABLE

@@ -19,8 +19,6 @@ public interface KubernetesObjects {
     Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException;
 
     /**
-     * Lists objects.
-     *
      * @param namespace empty for all namespaces and for cluster-scoped kinds
      * @param labelSelector a label selector such as {@code app=x,tier}; empty for all
      */

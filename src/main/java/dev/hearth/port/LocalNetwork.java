@@ -87,8 +87,6 @@ public interface LocalNetwork {
     }
 
     /**
-     * An HTTP response.
-     *
      * @param headers by lower-case name; the last value wins for repeated headers
      * @param certificate empty without TLS
      */

@@ -18,8 +18,6 @@ public interface PreferencesStore {
     ReadResult read();
 
     /**
-     * Saves the preferences.
-     *
      * @throws ProblemException STORE_UNWRITABLE, or the reason why the existing file cannot be read and is therefore
      *     not replaced
      */

@@ -59,8 +59,6 @@ public interface RecoveryKitStore {
     }
 
     /**
-     * The contents of a kit.
-     *
      * @param files the contents by file name
      * @param createdAt when the kit was written, by the clock of the computer that wrote it
      */

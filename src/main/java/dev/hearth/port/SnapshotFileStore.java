@@ -36,7 +36,6 @@ public interface SnapshotFileStore {
     /** Opens the decrypted snapshot. Reading fails if the file is truncated or modified. */
     InputStream openSnapshot(Path file, Secret passphrase) throws IOException;
 
-    /** Supplies the snapshot. */
     @FunctionalInterface
     interface SnapshotWriter {
         void writeTo(OutputStream out) throws IOException, ProblemException, InterruptedException;

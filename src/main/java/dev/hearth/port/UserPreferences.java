@@ -14,14 +14,12 @@ public record UserPreferences(
     public static final UserPreferences DEFAULTS = new UserPreferences(
             ThemeChoice.SYSTEM, Language.SYSTEM, Animations.SYSTEM, Optional.empty(), ProxySetting.SYSTEM);
 
-    /** The color theme. */
     public enum ThemeChoice {
         SYSTEM,
         LIGHT,
         DARK
     }
 
-    /** The display language. */
     public enum Language {
         SYSTEM,
         ENGLISH,

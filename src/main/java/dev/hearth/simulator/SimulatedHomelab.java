@@ -152,12 +152,10 @@ public final class SimulatedHomelab {
                 .or(() -> Ipv4.parse(plan.network().vip()));
     }
 
-    /** Turns a fault on or off. */
     public void setFault(SimulatedFault fault, boolean on) {
         world.update(now -> world.setFault(fault, on, now));
     }
 
-    /** Returns whether a fault can be injected now. */
     public boolean canInject(SimulatedFault fault) {
         return world.withLock(now -> world.canInject(fault, now));
     }

@@ -22,7 +22,6 @@ public final class Parallel {
 
     private Parallel() {}
 
-    /** The call for one item. */
     @FunctionalInterface
     public interface Call<T, R, E extends Exception> {
         R apply(T each) throws E, InterruptedException;

@@ -37,11 +37,7 @@ final class ContentAddressedStore {
         this.verificationCache = verificationCache;
     }
 
-    /**
-     * The index entry for a URL.
-     *
-     * @param checksums the URL of the published checksum file that listed this checksum, or null if none did
-     */
+    /** @param checksums the URL of the published checksum file that listed this checksum, or null if none did */
     record IndexEntry(String url, String sha256, @Nullable String checksums) {}
 
     private record ComputedChecksum(long size, FileTime time, String sha256) {}

@@ -10,8 +10,6 @@ import java.util.Optional;
  */
 public interface FirstSeenChecksums {
     /**
-     * Returns the recorded checksum.
-     *
      * @param name the download's name including its version, so that a mirror's copy must equal the upstream file
      * @return 64 hex digits
      * @throws ProblemException STORE_CORRUPT, STORE_NEWER, STORE_UNWRITABLE

@@ -159,8 +159,6 @@ final class HttpDownloader {
     }
 
     /**
-     * Completes the partial download.
-     *
      * @return whether an earlier download was resumed
      * @throws FileBodySubscriber.DiskWriteException if writing to the local disk fails
      */

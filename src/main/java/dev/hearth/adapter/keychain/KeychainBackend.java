@@ -20,10 +20,6 @@ interface KeychainBackend {
      */
     void set(String account, String content) throws ProblemException, InterruptedException;
 
-    /**
-     * Deletes an entry.
-     *
-     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT
-     */
+    /** @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT */
     void delete(String account) throws ProblemException, InterruptedException;
 }

@@ -25,11 +25,7 @@ final class KeychainEntryJson {
         return content.toString();
     }
 
-    /**
-     * Parses an entry.
-     *
-     * @throws ProblemException KEYCHAIN_SILENT if Hearth did not write the entry
-     */
+    /** @throws ProblemException KEYCHAIN_SILENT if Hearth did not write the entry */
     static Map<SecretRef, Secret> read(String content) throws ProblemException {
         Map<SecretRef, Secret> secrets = new HashMap<>();
         try {

@@ -44,8 +44,6 @@ final class KubeconfigFile {
     }
 
     /**
-     * Parses a kubeconfig.
-     *
      * @throws ProblemException KUBECONFIG_UNREADABLE, which names the missing entry but quotes nothing from the file
      */
     static KubeconfigFile read(Secret kubeconfig) throws ProblemException {

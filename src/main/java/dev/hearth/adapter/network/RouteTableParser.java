@@ -17,8 +17,6 @@ final class RouteTableParser {
     private RouteTableParser() {}
 
     /**
-     * A default route.
-     *
      * @param viaInterface the interface's name, or its IP address on Windows
      * @param metric lower values are preferred
      */

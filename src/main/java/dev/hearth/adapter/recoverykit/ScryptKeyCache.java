@@ -17,11 +17,7 @@ final class ScryptKeyCache {
     /** Derives a key from a passphrase. */
     @FunctionalInterface
     interface Derivation {
-        /**
-         * Returns the derived key.
-         *
-         * @param logN the base-2 logarithm of scrypt's N
-         */
+        /** @param logN the base-2 logarithm of scrypt's N */
         byte[] derive(Secret passphrase, byte[] salt, int logN) throws GeneralSecurityException;
     }
 

@@ -51,7 +51,6 @@ final class CertificateIdentity implements Identity {
         }
     }
 
-    /** Returns the certificate type for a key type. */
     static String typeFor(String keyType) {
         return keyType.replace("@openssh.com", "") + TYPE_SUFFIX;
     }

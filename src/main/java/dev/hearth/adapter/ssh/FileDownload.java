@@ -24,11 +24,7 @@ final class FileDownload implements AutoCloseable {
         this.target = target;
     }
 
-    /**
-     * Runs the download.
-     *
-     * @param host passes its standard output to {@link #write}
-     */
+    /** @param host passes its standard output to {@link #write} */
     void receive(JschRemoteHost host, String source, Duration timeout)
             throws IOException, ProblemException, InterruptedException {
         CommandResult result = host.run(

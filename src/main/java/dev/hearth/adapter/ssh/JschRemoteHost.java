@@ -85,11 +85,7 @@ final class JschRemoteHost implements RemoteHost {
         return new FileUpload(new JschRemoteHost(connection, null, true), settings.uploadTimeout());
     }
 
-    /**
-     * Runs the command.
-     *
-     * @param input replaces the command's own input
-     */
+    /** @param input replaces the command's own input */
     CommandResult run(RemoteCommand unscaled, StdinSource input) throws ProblemException, InterruptedException {
         RemoteCommand command = unscaled.withTimeout(access().timeoutScale().apply(unscaled.timeout()));
         long startNanos = System.nanoTime();

@@ -29,11 +29,7 @@ final class UnboundedPipe extends InputStream {
     /** The rest of the chunk that is being read. Only one thread reads at a time. */
     private ByteBuffer current = ByteBuffer.allocate(0);
 
-    /**
-     * Sets the read timeout.
-     *
-     * @param millis 0 for no timeout, as in {@link java.net.Socket#setSoTimeout}
-     */
+    /** @param millis 0 for no timeout, as in {@link java.net.Socket#setSoTimeout} */
     void setTimeout(int millis) {
         timeoutMillis = millis;
     }

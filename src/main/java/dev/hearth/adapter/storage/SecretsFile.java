@@ -45,8 +45,6 @@ public final class SecretsFile {
     private SecretsFile() {}
 
     /**
-     * Reads the secrets.
-     *
      * @throws ProblemException SECRETS_FILE_EXPOSED if anyone but the owner can access the file, or
      *     SECRETS_FILE_UNREADABLE with only the location of the error
      */

@@ -37,11 +37,7 @@ final class YamlSettingsDocument {
                 .findFirst();
     }
 
-    /**
-     * Sets a value.
-     *
-     * @param value an empty string removes the key
-     */
+    /** @param value an empty string removes the key */
     void put(String key, String value) {
         List<NodeTuple> tuples = new ArrayList<>(root.getValue());
         int index = tuples.stream().map(YamlTree::key).toList().indexOf(key);

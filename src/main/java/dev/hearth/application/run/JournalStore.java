@@ -32,7 +32,6 @@ public interface JournalStore {
         }
     }
 
-    /** Closes a journal. */
     @FunctionalInterface
     interface Closer {
         void close() throws ProblemException;

@@ -325,11 +325,7 @@ public record ClusterDraft(
         }
     }
 
-    /**
-     * Argo CD settings.
-     *
-     * @param highAvailability {@code yes} to use Argo CD's HA manifests; {@code no} or empty otherwise
-     */
+    /** @param highAvailability {@code yes} to use Argo CD's HA manifests; {@code no} or empty otherwise */
     public record ArgoCd(@PlanKey("high-availability") String highAvailability) {}
 
     /**
@@ -357,11 +353,7 @@ public record ClusterDraft(
         }
     }
 
-    /**
-     * acme-dns settings.
-     *
-     * @param server the URL of the API
-     */
+    /** @param server the URL of the API */
     public record AcmeDns(
             @PlanKey("server") String server,
             @PlanKey("username") String username) {}
@@ -496,8 +488,6 @@ public record ClusterDraft(
     }
 
     /**
-     * Advanced settings.
-     *
      * @param mirror URL or folder of a download mirror
      * @param releases path of a releases.yaml
      * @param order {@code keep} to run steps in the recommended order, or {@code overlap} to run them in parallel where

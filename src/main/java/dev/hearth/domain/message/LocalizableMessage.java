@@ -115,11 +115,7 @@ public sealed interface LocalizableMessage {
         return this instanceof Verbatim(String text) && text.isBlank();
     }
 
-    /**
-     * Renders the message.
-     *
-     * @param templates returns the text of a bundle key, with its placeholders unfilled
-     */
+    /** @param templates returns the text of a bundle key, with its placeholders unfilled */
     default String render(UnaryOperator<String> templates) {
         return switch (this) {
             case Verbatim(String text) -> text;

@@ -51,11 +51,7 @@ public final class AddressMap {
         occupied.forEach(address -> markConflict(AddressRange.single(address)));
     }
 
-    /**
-     * Builds the map.
-     *
-     * @throws IllegalArgumentException if the subnet is larger than a /16
-     */
+    /** @throws IllegalArgumentException if the subnet is larger than a /16 */
     public static AddressMap of(AddressClaims claims) {
         return of(claims, Set.of());
     }

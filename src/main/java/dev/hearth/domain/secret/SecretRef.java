@@ -37,7 +37,6 @@ public record SecretRef(String name) {
         return new SecretRef("git/token");
     }
 
-    /** The passphrase of the private key for Git. */
     public static SecretRef gitKeyPassphrase() {
         return new SecretRef("git/key-passphrase");
     }

@@ -30,7 +30,6 @@ record SshTokenExpander(SshHost endpoint, String keyAlias, SshConfig.LocalSystem
                         "%%".equals(match.group()) ? "%" : "%h".equals(match.group()) ? alias : match.group()));
     }
 
-    /** Expands a ProxyJump value. */
     String expandProxyJump(String value) {
         return PLACEHOLDER
                 .matcher(value)

@@ -21,7 +21,6 @@ public interface EngineClock {
 
     void sleep(Duration duration) throws InterruptedException;
 
-    /** Returns the system clock. */
     static EngineClock system() {
         long startNanos = System.nanoTime();
         return new EngineClock() {

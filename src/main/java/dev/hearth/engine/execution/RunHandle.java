@@ -12,6 +12,5 @@ public interface RunHandle {
     /** Waits for the run to end. No listener is called after this method returns. */
     RunEvent.Outcome await() throws InterruptedException;
 
-    /** Returns the current state of the run. */
     RunState state();
 }

@@ -12,7 +12,6 @@ public record StepLock(String name) {
     /** Allows only one restart at a time, of either k3s on a node or the machine itself. */
     public static final StepLock RESTART = new StepLock("cluster/restart");
 
-    /** Returns the lock for changes to a node. */
     public static StepLock node(String node) {
         return new StepLock("node/" + node);
     }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * secrets.
  */
 public sealed interface RunEvent {
-    /** An event that concerns one step. */
     sealed interface StepEvent extends RunEvent {
         StepId step();
     }
@@ -88,11 +87,7 @@ public sealed interface RunEvent {
         }
     }
 
-    /**
-     * The progress of an apply.
-     *
-     * @param fraction 0 to 1
-     */
+    /** @param fraction 0 to 1 */
     record StepProgress(StepId step, double fraction, LocalizableMessage note) implements StepEvent {}
 
     /**
@@ -125,11 +120,7 @@ public sealed interface RunEvent {
 
     record StepFailed(StepId step, Problem problem) implements StepEvent {}
 
-    /**
-     * The step was skipped.
-     *
-     * @param rootFailure the failed step that is the root cause
-     */
+    /** @param rootFailure the failed step that is the root cause */
     record StepSkipped(StepId step, StepId rootFailure) implements StepEvent {}
 
     record StepCancelled(StepId step) implements StepEvent {}
@@ -141,7 +132,6 @@ public sealed interface RunEvent {
 
     record RunEnded(Outcome outcome, Duration duration) implements RunEvent {}
 
-    /** The purpose of a run. */
     enum Mode {
         /** Probes all steps and applies those that need it. */
         APPLY,

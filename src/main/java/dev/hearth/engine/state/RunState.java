@@ -154,7 +154,6 @@ public final class RunState {
         return table.step(ordinal).status();
     }
 
-    /** Returns the number of steps with this status. */
     public int count(StepStatus status) {
         return table.count(status);
     }

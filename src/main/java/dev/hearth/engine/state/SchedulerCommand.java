@@ -7,11 +7,7 @@ import dev.hearth.engine.plan.StepId;
 public sealed interface SchedulerCommand {
     record Start(int ordinal) implements SchedulerCommand {}
 
-    /**
-     * Skips a step.
-     *
-     * @param rootFailure the failed step that is the root cause
-     */
+    /** @param rootFailure the failed step that is the root cause */
     record Skip(int ordinal, StepId rootFailure) implements SchedulerCommand {}
 
     /** Cancels a step that has not started. */

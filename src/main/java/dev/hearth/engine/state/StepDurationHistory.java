@@ -21,11 +21,7 @@ public final class StepDurationHistory {
 
     private StepDurationHistory() {}
 
-    /**
-     * Collects the durations.
-     *
-     * @param entries the entries of one journal, or of several concatenated
-     */
+    /** @param entries the entries of one journal, or of several concatenated */
     public static StepDurationHistory of(Iterable<JournalEntry> entries) {
         StepDurationHistory history = new StepDurationHistory();
         int run = 0;

@@ -60,11 +60,7 @@ public record StepState(
         }
     }
 
-    /**
-     * The progress of an apply.
-     *
-     * @param fraction 0 to 1, for the current attempt
-     */
+    /** @param fraction 0 to 1, for the current attempt */
     public record Progress(double fraction, LocalizableMessage note) {}
 
     /**

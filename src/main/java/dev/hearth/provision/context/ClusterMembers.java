@@ -146,7 +146,6 @@ public record ClusterMembers(List<KubernetesNode> all, Set<String> unreachable, 
                 .toList();
     }
 
-    /** Returns whether a Node is a server with the etcd role. */
     public static boolean hasEtcdRole(KubernetesNode node) {
         return node.labels().containsKey(ETCD_ROLE_LABEL);
     }

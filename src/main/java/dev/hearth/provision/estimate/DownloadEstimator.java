@@ -37,11 +37,7 @@ public final class DownloadEstimator {
 
     private DownloadEstimator() {}
 
-    /**
-     * Returns the estimate.
-     *
-     * @param files all files that the plan needs, cached or not
-     */
+    /** @param files all files that the plan needs, cached or not */
     public static DownloadEstimate estimate(
             ClusterSpec spec, Releases releases, List<ReleaseFile> files, StepPorts ports)
             throws ProblemException, InterruptedException {

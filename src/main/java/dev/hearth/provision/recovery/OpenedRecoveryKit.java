@@ -60,8 +60,6 @@ public final class OpenedRecoveryKit {
     }
 
     /**
-     * Opens a kit.
-     *
      * @return empty if the file does not exist
      * @throws ProblemException KIT_PASSPHRASE_MISSING, and as {@link dev.hearth.port.RecoveryKitStore#readFiles}
      */

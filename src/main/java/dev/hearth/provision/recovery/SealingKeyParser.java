@@ -14,11 +14,7 @@ import java.util.List;
 public final class SealingKeyParser {
     private SealingKeyParser() {}
 
-    /**
-     * Returns the keys.
-     *
-     * @throws ProblemException SEALING_KEY_UNREADABLE, which never includes the Secret's content
-     */
+    /** @throws ProblemException SEALING_KEY_UNREADABLE, which never includes the Secret's content */
     public static List<SealingKey> parse(List<LiveObject> secrets) throws ProblemException {
         List<SealingKey> keys = new ArrayList<>();
         for (LiveObject secret : secrets) {

@@ -175,12 +175,9 @@ record WriteRecoveryKitStep(
         KubernetesApi api = api(context);
         List<LiveObject> secrets = RecoveryKitContents.sealingKeySecrets(api);
         Map<String, List<LiveObject>> clusterSecrets = Map.of(
-                OpenedRecoveryKit.SEALING_KEYS,
-                secrets,
-                OpenedRecoveryKit.ISSUERS,
-                RecoveryKitContents.issuerSecrets(api),
-                OpenedRecoveryKit.CERTIFICATE,
-                RecoveryKitContents.acmeCertificate(api));
+                OpenedRecoveryKit.SEALING_KEYS, secrets,
+                OpenedRecoveryKit.ISSUERS, RecoveryKitContents.issuerSecrets(api),
+                OpenedRecoveryKit.CERTIFICATE, RecoveryKitContents.acmeCertificate(api));
         var previous = OpenedRecoveryKit.open(file(), SecretRef.recoveryPassphrase(), storage);
         if (previous.isPresent()) {
             rejectForeignKit(previous.get(), previous.get().sealingKeys(), SealingKeyParser.parse(secrets), context);

@@ -15,11 +15,7 @@ import java.util.Optional;
 final class SimulatedMetalLbWebhook {
     private SimulatedMetalLbWebhook() {}
 
-    /**
-     * Validates an object.
-     *
-     * @throws ProblemException with API_REJECTED if it is a pool that overlaps another
-     */
+    /** @throws ProblemException with API_REJECTED if it is a pool that overlaps another */
     static void validate(KubernetesManifest object, SimulatedCluster cluster) throws ProblemException {
         Optional<KubernetesManifest> other = cluster.objects().values().stream()
                 .filter(each -> !each.ref().equals(object.ref()) && overlaps(each, object))

@@ -32,8 +32,6 @@ final class AdminPasswordViewModel {
     }
 
     /**
-     * The current state.
-     *
      * @param password present while it is revealed
      * @param problem why it could not be read or deleted
      */

@@ -66,11 +66,7 @@ public final class ClusterImportDialog {
         content.getStyleClass().addAll("edge-to-edge", "h-scroll");
     }
 
-    /**
-     * Creates the dialog.
-     *
-     * @param cancel closes the dialog; nothing has been changed at that point
-     */
+    /** @param cancel closes the dialog; nothing has been changed at that point */
     public static ModalDialog of(
             ClusterImportWorkflow clusterImport, ImportMethodView view, Texts texts, Runnable cancel) {
         Runnable close = () -> {

@@ -8,7 +8,6 @@ import javafx.beans.value.ObservableValue;
 
 /** One method of importing a cluster: the user enters a source, reviews what was found, and opens it. */
 public interface ImportMethodViewModel {
-    /** Returns the state of the lookup. */
     ObservableValue<? extends AsyncValue.State<?>> lookupProperty();
 
     /** Returns the reason why the lookup failed. */

@@ -67,7 +67,6 @@ public final class ChoiceRow extends HBox {
         return model;
     }
 
-    /** Moves the focus to the selected choice. */
     public void focusSelected() {
         AdvancedSection.reveal(this);
         control.focusSelected();

@@ -45,11 +45,7 @@ public final class CopyableTextArea extends VBox {
         area.setWrapText(true);
     }
 
-    /**
-     * Sets the text.
-     *
-     * @param rows the number of rows visible without scrolling
-     */
+    /** @param rows the number of rows visible without scrolling */
     public void setContent(String text, int rows) {
         area.setText(text);
         area.setPrefRowCount(rows);

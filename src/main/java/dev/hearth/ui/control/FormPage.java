@@ -34,7 +34,6 @@ public final class FormPage {
         return column;
     }
 
-    /** Creates a card for fields. */
     public static VBox card(Node... rows) {
         VBox card = new VBox(9, rows);
         card.getStyleClass().add("h-card");

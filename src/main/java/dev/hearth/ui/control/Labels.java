@@ -15,7 +15,6 @@ public final class Labels {
 
     private Labels() {}
 
-    /** Creates a label that wraps. */
     public static Label wrapping(String text, String... styleClasses) {
         Label label = singleLine(text, styleClasses);
         label.setWrapText(true);

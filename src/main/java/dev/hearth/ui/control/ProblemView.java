@@ -125,7 +125,6 @@ public final class ProblemView extends HBox {
         detailsLink.setText(texts.get(details.isVisible() ? "problem.details.hide" : "problem.details"));
     }
 
-    /** Creates the label for a raw upstream message. */
     public static Label rawMessage(String message) {
         String visible = message.lines().count() <= VISIBLE_RAW_LINES
                 ? message

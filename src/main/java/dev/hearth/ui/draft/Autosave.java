@@ -183,11 +183,7 @@ public final class Autosave {
     /** Runs a task after a delay, on a thread that may block. */
     @FunctionalInterface
     public interface DelayScheduler {
-        /**
-         * Schedules a task.
-         *
-         * @return an action that cancels the task if it has not started
-         */
+        /** @return an action that cancels the task if it has not started */
         Runnable schedule(Duration delay, Runnable task);
     }
 }

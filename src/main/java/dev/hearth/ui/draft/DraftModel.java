@@ -93,8 +93,6 @@ public final class DraftModel {
     @FunctionalInterface
     public interface StoreSync {
         /**
-         * Synchronises the draft.
-         *
          * @param beforeRun whether the draft is about to be run; it is then stored even if it was only opened
          * @return whether the stored version has changed and the draft is being reloaded
          */

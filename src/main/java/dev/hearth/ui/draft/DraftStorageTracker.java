@@ -93,11 +93,7 @@ final class DraftStorageTracker {
         return index < previousNames.size() ? previousNames.get(index) : storedName;
     }
 
-    /**
-     * Saves the draft.
-     *
-     * @return the reason why the draft's name cannot be used, in which case it is saved under another name
-     */
+    /** @return the reason why the draft's name cannot be used, in which case it is saved under another name */
     synchronized Optional<Problem> save(ClusterDraft draft) throws ProblemException {
         if (clean.filter(draft::equals).isPresent()) {
             return Optional.empty();

@@ -137,7 +137,6 @@ public record DryRunResult(
                 .anyMatch(change -> change.verb() == PlannedChange.Verb.RESTART);
     }
 
-    /** Returns the changes of one target. */
     public List<PlannedChange> changesAt(String target) {
         return changes.getOrDefault(target, Map.of()).values().stream()
                 .flatMap(List::stream)

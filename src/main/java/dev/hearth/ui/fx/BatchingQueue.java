@@ -15,11 +15,7 @@ public final class BatchingQueue<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    /**
-     * Adds an item.
-     *
-     * @return whether the caller must schedule a consumer that calls {@link #drain} until the queue is empty
-     */
+    /** @return whether the caller must schedule a consumer that calls {@link #drain} until the queue is empty */
     public boolean add(T item) {
         items.add(item);
         return drainScheduled.compareAndSet(false, true);

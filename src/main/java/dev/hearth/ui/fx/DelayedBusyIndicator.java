@@ -27,7 +27,6 @@ public final class DelayedBusyIndicator<S> extends ObservableValueBase<S> {
     private final UnaryOperator<S> interimValue;
     private final BiFunction<Duration, Runnable, Runnable> scheduler;
     private S shown;
-    /** Cancels the running timer. */
     private Optional<Runnable> cancelTimer = Optional.empty();
 
     /**

@@ -30,7 +30,6 @@ public enum Theme {
         return UiThread.isSystemDark() ? DARK : LIGHT;
     }
 
-    /** Returns the theme applied to a scene. */
     public static Theme of(Scene scene) {
         return scene.getRoot().getStyleClass().contains(DARK_CLASS) ? DARK : LIGHT;
     }

@@ -99,7 +99,6 @@ record MapGeometry(MapViewport viewport, double left, double top, double pitchX,
         return inside.isPresent() ? OptionalInt.of(viewport.first() + inside.getAsInt()) : inside;
     }
 
-    /** Returns the cell nearest to a position. */
     int nearestCell(double x, double y) {
         int column = Math.clamp(column(x), 0, viewport.grid().columns() - 1);
         int row = Math.clamp(row(y), 0, viewport.grid().rows() - 1);

@@ -85,7 +85,6 @@ public final class SubnetMap extends Region {
         }
     }
 
-    /** Whether zooming in and zooming out are possible. */
     public record ZoomState(boolean canZoomIn, boolean canZoomOut) {
         static final ZoomState NONE = new ZoomState(false, false);
 

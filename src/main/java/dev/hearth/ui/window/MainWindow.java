@@ -115,11 +115,7 @@ public final class MainWindow implements WindowActions {
         startPractice(() -> session().draft().edit(draft -> draft.withNodes(List.of())));
     }
 
-    /**
-     * Starts Practice mode.
-     *
-     * @param callback called once the homelab is open
-     */
+    /** @param callback called once the homelab is open */
     void startPractice(Runnable callback) {
         if (creatingHomelab) {
             return;

@@ -27,8 +27,6 @@ public final class AsyncValue<T> {
     }
 
     /**
-     * The state of the load.
-     *
      * @param loading whether it is in progress
      * @param problem the reason why there is no value
      */

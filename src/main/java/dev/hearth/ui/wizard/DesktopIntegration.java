@@ -35,7 +35,6 @@ public interface DesktopIntegration {
     /** Asks for an SSH key file, starting in the hidden SSH folder. */
     Optional<Path> chooseKeyFile(String title);
 
-    /** Asks for a folder. */
     Optional<Path> chooseFolder(String title);
 
     /** Asks where to save a file. The chooser confirms overwriting an existing one. */

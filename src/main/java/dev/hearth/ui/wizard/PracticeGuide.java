@@ -22,7 +22,6 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  * injected, Hearth reports it, the fault is cleared, and the user continues. Use only on the FX thread.
  */
 final class PracticeGuide {
-    /** The phase of the scenario. */
     enum Phase {
         NOT_STARTED,
         FAULT_INJECTED,
@@ -38,8 +37,6 @@ final class PracticeGuide {
     private static final Set<PageId> POST_BUILD_PAGES = EnumSet.of(PageId.DONE, PageId.CLUSTER);
 
     /**
-     * The state to display.
-     *
      * @param fault the most recently enabled fault that is still active
      * @param reportedProblem the problem that Hearth reported for it
      */

@@ -182,8 +182,6 @@ public final class DnsCredentialTestViewModel {
     }
 
     /**
-     * The state of the test.
-     *
      * @param request the tested input
      * @param observations the name servers and their responses so far
      * @param elapsed how long the record has existed, while the test runs

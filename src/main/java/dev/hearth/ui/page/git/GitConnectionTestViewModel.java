@@ -104,11 +104,7 @@ public final class GitConnectionTestViewModel {
         start(() -> {});
     }
 
-    /**
-     * Starts the test.
-     *
-     * @param callback called when this test, or the one already running, finishes
-     */
+    /** @param callback called when this test, or the one already running, finishes */
     void start(Runnable callback) {
         onFinished = callback;
         begin(Phase.TESTING, this::verifyHostKeyAndTest);
@@ -308,7 +304,6 @@ public final class GitConnectionTestViewModel {
     /** All inputs on which the test result depends. */
     public record Request(GitTarget target, Optional<Secret> token, Optional<Secret> passphrase) {}
 
-    /** The phases of the test. */
     public enum Phase {
         NOT_RUN,
         READING_KEY,
@@ -317,11 +312,7 @@ public final class GitConnectionTestViewModel {
         FAILED
     }
 
-    /**
-     * The state of the test.
-     *
-     * @param request the tested input
-     */
+    /** @param request the tested input */
     public record State(
             Phase phase, Optional<Request> request, Optional<RepositoryContents> contents, Optional<Problem> problem) {
         static State notRun() {

@@ -11,11 +11,7 @@ final class AddressFieldPlaceholder {
 
     private AddressFieldPlaceholder() {}
 
-    /**
-     * Returns the placeholder.
-     *
-     * @param defaultExample the default example from the text bundle
-     */
+    /** @param defaultExample the default example from the text bundle */
     static String of(String defaultExample, Cidr subnet) {
         String network = subnet.network().toString();
         return subnet.prefix() > DEFAULT_PREFIX_LENGTH

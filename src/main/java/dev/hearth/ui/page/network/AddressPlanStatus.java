@@ -155,10 +155,8 @@ final class AddressPlanStatus extends VBox {
                         .map(advice -> texts.get(
                                 "network.router." + adviceKey(plan, advice),
                                 Map.of(
-                                        "first",
-                                        advice.recommended().first(),
-                                        "last",
-                                        advice.recommended().last()))));
+                                        "first", advice.recommended().first(),
+                                        "last", advice.recommended().last()))));
     }
 
     /**

@@ -32,11 +32,7 @@ final class SubnetMapLegend extends FlowPane {
         setMinWidth(0);
     }
 
-    /**
-     * Rebuilds the legend.
-     *
-     * @param anyResponded whether any device responded
-     */
+    /** @param anyResponded whether any device responded */
     void show(Optional<AddressClaims> claims, boolean anyResponded) {
         getChildren().clear();
         claims.ifPresent(present -> {

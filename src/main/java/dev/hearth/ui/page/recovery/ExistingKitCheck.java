@@ -83,7 +83,6 @@ public final class ExistingKitCheck {
         state.set(State.none());
     }
 
-    /** The phases of the check. */
     public enum Phase {
         NONE,
         CHECKING,
@@ -99,8 +98,6 @@ public final class ExistingKitCheck {
     public record Request(Path file, Optional<Secret> passphrase) {}
 
     /**
-     * The state of the check.
-     *
      * @param request the checked input
      * @param files the names of the files in the kit
      */

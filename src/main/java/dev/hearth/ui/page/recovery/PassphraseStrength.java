@@ -36,11 +36,7 @@ public enum PassphraseStrength {
         var _ = of("a", List.of());
     }
 
-    /**
-     * Measures a passphrase.
-     *
-     * @param likelyWords words that an attacker would try first, such as the cluster name
-     */
+    /** @param likelyWords words that an attacker would try first, such as the cluster name */
     static PassphraseStrength of(String passphrase, List<String> likelyWords) {
         if (passphrase.isEmpty()) {
             return NONE;

@@ -43,8 +43,6 @@ public final class RecoveryKitImportViewModel implements ImportMethodViewModel {
     private final StringProperty passphrase = new SimpleStringProperty("");
 
     /**
-     * The contents of a recovery kit.
-     *
      * @param spec empty if its plan is incomplete
      * @param problems what the plan lacks
      * @param createdAt when the kit was written

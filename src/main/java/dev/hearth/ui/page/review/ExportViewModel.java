@@ -50,7 +50,6 @@ public final class ExportViewModel {
         return context.draft().validationProperty().map(checked -> checked.spec() != null);
     }
 
-    /** Returns the suggested file name with the given extension. */
     String fileName(String extension) {
         String name = context.draft().get().name().strip();
         return (name.isEmpty() ? "cluster" : name) + extension;

@@ -474,8 +474,6 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     }
 
     /**
-     * The state of the review.
-     *
      * @param prepared the plan, if there is one
      * @param problem why there is no plan
      */

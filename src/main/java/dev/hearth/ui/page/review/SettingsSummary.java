@@ -19,11 +19,7 @@ import java.util.stream.Collectors;
 /** Summarizes the plan's settings in a few lines for each topic. */
 record SettingsSummary(ClusterSpec spec, Texts texts) {
 
-    /**
-     * One topic.
-     *
-     * @param page the page on which it is edited
-     */
+    /** @param page the page on which it is edited */
     record Topic(PageId page, List<String> lines) {}
 
     /** Returns the topics that apply. Without the platform components, those are only the network and the nodes. */

@@ -37,11 +37,7 @@ public final class FailureDiagnosisViewModel {
     private final ObjectProperty<DiagnosisState> diagnosis = new SimpleObjectProperty<>(DiagnosisState.NONE);
     private BackgroundTask work;
 
-    /**
-     * The state of the diagnosis.
-     *
-     * @param result empty until there is a result
-     */
+    /** @param result empty until there is a result */
     record DiagnosisState(boolean running, Optional<Observations> result) {
         static final DiagnosisState NONE = new DiagnosisState(false, Optional.empty());
     }

@@ -67,11 +67,7 @@ final class LogModel {
                 Optional.ofNullable(groups.get(step)).map(StepLogGroup::row).ifPresent(this::toggle));
     }
 
-    /**
-     * Applies a filter.
-     *
-     * @param grouped whether to show one collapsible row per step instead of one row per line
-     */
+    /** @param grouped whether to show one collapsible row per step instead of one row per line */
     void setFilter(LogFilter logFilter, boolean grouped) {
         filter = logFilter.predicate();
         grouping = grouped;

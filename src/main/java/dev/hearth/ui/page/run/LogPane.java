@@ -51,7 +51,6 @@ final class LogPane extends VBox {
 
     private static final Set<KeyCode> UPWARDS = Set.of(KeyCode.HOME, KeyCode.UP, KeyCode.PAGE_UP);
 
-    /** The level of detail. */
     private enum Detail {
         /** One collapsible row per step. */
         ACTIONS,

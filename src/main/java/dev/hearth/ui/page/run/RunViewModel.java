@@ -199,8 +199,6 @@ public final class RunViewModel implements PageModel {
     }
 
     /**
-     * Sets the handlers.
-     *
      * @param ended called after every run, with whether it succeeded
      * @param navigation navigates to the page that follows an operation
      */

@@ -35,11 +35,7 @@ public final class StaleLockTakeover {
                 .anyMatch(problem -> problem.code() == ProblemCode.CLUSTER_LOCK_STALE);
     }
 
-    /**
-     * Starts the takeover.
-     *
-     * @param onSuccess called on the FX thread afterwards, unless the takeover failed or the user has left the page
-     */
+    /** @param onSuccess called on the FX thread afterwards, unless the takeover failed or the user has left the page */
     void start(Runnable onSuccess) {
         Optional<PreparedPlan> plan = model.planProperty().getValue();
         if (inProgress || plan.isEmpty() || !isOffered()) {

@@ -29,11 +29,7 @@ final class ForgetClusterDialog {
 
     private ForgetClusterDialog() {}
 
-    /**
-     * Creates the dialog.
-     *
-     * @param name the name under which the cluster is listed
-     */
+    /** @param name the name under which the cluster is listed */
     static ModalDialog of(ForgetClusterViewModel model, ForgetCluster.Inventory inventory, String name, Texts texts) {
         Button cancel = Buttons.of("forget-cancel", Icon.CANCELLED, texts.get("maintenance.cancel"), model::cancel);
         Button confirm = Buttons.withHelp(

@@ -34,8 +34,6 @@ public final class ForgetClusterViewModel {
     }
 
     /**
-     * Sets the handlers.
-     *
      * @param before is called in the background with the name of the cluster that is about to be deleted
      * @param after is called on the FX thread once it is deleted
      */

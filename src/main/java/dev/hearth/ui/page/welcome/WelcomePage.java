@@ -225,8 +225,6 @@ public final class WelcomePage implements WizardPage {
     }
 
     /**
-     * Creates a cluster's row.
-     *
      * @param nameWidth the width of the name column, in pixels
      * @param countWidth the width of the node count column, in pixels
      */

@@ -236,7 +236,6 @@ public final class ExistingClusterImportViewModel implements ImportMethodViewMod
         return clusterImport;
     }
 
-    /** Returns the field for the cluster name. */
     public FieldModel name() {
         return name;
     }

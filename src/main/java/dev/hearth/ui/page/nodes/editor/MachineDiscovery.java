@@ -34,8 +34,6 @@ public final class MachineDiscovery {
     private boolean scanned;
 
     /**
-     * The state of the discovery.
-     *
      * @param offline whether this computer has no network connection at all
      * @param vendors the vendors by MAC address
      */

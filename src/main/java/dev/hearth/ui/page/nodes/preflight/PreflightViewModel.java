@@ -41,8 +41,6 @@ public final class PreflightViewModel {
     private Optional<BackgroundTask> running = Optional.empty();
 
     /**
-     * The state of the checks.
-     *
      * @param report the last report, which is kept while the next run is in progress
      * @param checkedSpec the spec to which the report applies
      */

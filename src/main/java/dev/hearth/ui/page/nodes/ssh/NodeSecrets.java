@@ -127,7 +127,6 @@ public final class NodeSecrets {
         }
     }
 
-    /** The purpose of a secret. */
     public enum Kind {
         PASSPHRASE("passphrase", SecretRef::keyPassphrase),
         PASSWORD("password", SecretRef::sshPassword),
