@@ -5,17 +5,33 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.cluster.VolumeInventory;
 import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.apps.AwaitAppsStep;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
+import dev.hearth.provision.health.probe.ServerPorts;
+import dev.hearth.support.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks the health of a cluster through the Kubernetes API and network probes. Changes nothing in the cluster. */
 public class CheckHealth {
+    private static final Logger LOG = LoggerFactory.getLogger(CheckHealth.class);
+    private static final String VOLUMES_FILE = "volumes";
+
     private final ClusterScopedAdapters ports;
     private final ClusterStore clusters;
 
@@ -43,7 +59,48 @@ public class CheckHealth {
     /** Returns the user's apps without checking the platform. */
     public List<UserApp> apps(ClusterSpec spec) throws ProblemException, InterruptedException {
         StepPorts steps = ports.forSteps(spec);
-        return ports.callApi(spec, api -> AwaitAppsStep.listApps(spec, api, steps, ports.now()));
+        List<UserApp> apps = ports.callApi(spec, api -> AwaitAppsStep.listApps(spec, api, steps, ports.now()));
+        saveVolumes(spec.name(), VolumeInventory.of(ports.now(), apps));
+        return apps;
+    }
+
+    /** Returns the apps' local volumes, or {@link #lastVolumes} if the API server is down. */
+    public Optional<VolumeInventory> volumes(ClusterSpec spec) throws InterruptedException {
+        return findApps(spec).map(apps -> VolumeInventory.of(ports.now(), apps)).or(() -> lastVolumes(spec.name()));
+    }
+
+    /**
+     * Returns the local volumes of the apps that cannot mount one. Empty if there are none or the API server is down.
+     */
+    public Optional<VolumeInventory> unavailableVolumes(ClusterSpec spec) throws InterruptedException {
+        List<UserApp> waiting = findApps(spec).orElse(List.of()).stream()
+                .filter(app -> app.cause().map(Problem::code).equals(Optional.of(ProblemCode.VOLUME_UNAVAILABLE)))
+                .toList();
+        return Optional.of(VolumeInventory.of(ports.now(), waiting))
+                .filter(found -> !found.entries().isEmpty());
+    }
+
+    private Optional<List<UserApp>> findApps(ClusterSpec spec) throws InterruptedException {
+        try {
+            // Without quorum, every request would wait for its timeout.
+            if (ServerPorts.probe(spec, ports.forSteps(spec).network()).open().size()
+                    >= spec.quorum().majority()) {
+                return Optional.of(apps(spec));
+            }
+        } catch (ProblemException e) {
+            LOG.info("Cannot list the volumes of {}: {}", spec.name(), e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the local volumes that this computer last saw, without contacting the cluster. */
+    public Optional<VolumeInventory> lastVolumes(String cluster) {
+        try {
+            return VolumeInventory.parse(
+                    Files.readString(clusters.folder(cluster).resolve(VOLUMES_FILE)));
+        } catch (IOException | ProblemException e) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -54,9 +111,29 @@ public class CheckHealth {
         return Components.ALL.describe(spec, ports.upstreamReleases(spec.name()));
     }
 
-    /** Stores a result for the cluster list, which does not contact any machine. */
-    public void saveResult(String cluster, LastHealthCheck result) {
-        clusters.recordHealthCheck(cluster, result);
+    /** Stores a result for the cluster list, and the volumes for {@link #lastVolumes}. */
+    public void saveResult(String cluster, Instant time, ClusterHealth health, boolean inSync) {
+        clusters.recordHealthCheck(cluster, LastHealthCheck.of(time, health, inSync));
+        health.apps().ifPresent(apps -> saveVolumes(cluster, VolumeInventory.of(time, apps)));
+    }
+
+    /** The dashboard checks every few seconds, so an unchanged list is written only once a minute. */
+    private void saveVolumes(String cluster, VolumeInventory volumes) {
+        if (lastVolumes(cluster)
+                .filter(last -> last.entries().equals(volumes.entries())
+                        && Duration.between(last.recordedAt(), volumes.recordedAt())
+                                        .toMinutes()
+                                == 0)
+                .isPresent()) {
+            return;
+        }
+        try {
+            AtomicFile.replace(
+                    clusters.folder(cluster).resolve(VOLUMES_FILE),
+                    volumes.toText().getBytes(StandardCharsets.UTF_8));
+        } catch (IOException | ProblemException e) {
+            LOG.info("Cannot save the volumes of {}: {}", cluster, e.getMessage());
+        }
     }
 
     /** The health must not depend on the plan's mirror being reachable. */

@@ -3,6 +3,7 @@ package dev.hearth.cli;
 
 import dev.hearth.application.CheckHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.VolumeInventory;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
@@ -10,13 +11,15 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.HealthText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Tells the user after an operation which volumes are now empty, and the state of each app. */
+/** Names the volumes that an operation affects, and afterwards those that are empty and the state of each app. */
 final class AppsReport implements Consumer<JournalEntry> {
     private final CheckHealth checkHealth;
     private final Terminal terminal;
@@ -40,6 +43,24 @@ final class AppsReport implements Consumer<JournalEntry> {
                         .forEach(emptyVolumes::add);
             default -> {}
         }
+    }
+
+    /** @param consequenceKey the text that says what happens to the volumes on these nodes */
+    void printBefore(ClusterSpec spec, List<String> nodes, String consequenceKey) throws InterruptedException {
+        printBefore(checkHealth.volumes(spec).map(all -> all.on(nodes)), consequenceKey);
+    }
+
+    void printBeforeRepair(ClusterSpec spec) throws InterruptedException {
+        checkHealth
+                .unavailableVolumes(spec)
+                .ifPresent(volumes -> printBefore(Optional.of(volumes), "health.volumes.replaced"));
+    }
+
+    void printBefore(Optional<VolumeInventory> volumes, String consequenceKey) {
+        List<String> lines =
+                HealthText.describeVolumes(volumes, terminal.texts().get(consequenceKey), terminal.texts());
+        terminal.printText(lines.getFirst());
+        lines.stream().skip(1).forEach(line -> terminal.printText("  " + line));
     }
 
     /** Prints the report if the run changed something, and returns the run's exit code. */

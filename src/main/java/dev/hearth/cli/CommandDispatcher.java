@@ -72,7 +72,7 @@ final class CommandDispatcher {
             case RemoveNodeCommand command -> command.run(plans, runner, terminal, useCases.removeNode(), apps);
             case RestartNodeCommand command -> command.run(plans, runner, terminal, useCases.restartNode(), apps);
             case UninstallCommand command ->
-                command.run(plans, runner, terminal, useCases.uninstallCluster(), useCases.forgetCluster());
+                command.run(plans, runner, terminal, useCases.uninstallCluster(), useCases.forgetCluster(), apps);
             case UpgradeCommand command -> command.run(plans, runner, terminal, useCases.upgradeCluster());
             case FailoverTestCommand command -> command.run(plans, runner, terminal, useCases.testFailover());
             case ReplicasCommand command -> command.run(plans, terminal, useCases.increaseReplicas(), adapters.clock());

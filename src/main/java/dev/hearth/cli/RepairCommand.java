@@ -55,6 +55,7 @@ final class RepairCommand extends Subcommand {
         PreparedPlan prepared =
                 refusals.requirePlan(newKey ? rotateKey.planAndCheck(spec) : repair.planAndCheck(spec), spec);
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), draft));
+        apps.printBeforeRepair(spec);
         RepairReport report = new RepairReport();
         int exitCode = runner.execute(prepared, report.andThen(apps)).exitCode();
         if (!terminal.isJson()) {

@@ -86,6 +86,7 @@ final class SnapshotRestoreCommand extends Subcommand {
         new CommandPreconditions(terminal).requireConfirmation(confirm, spec.name(), dryRun);
         if (!lost.isEmpty()) {
             new CommandPreconditions(terminal).refuseIf(snapshots.findLostServerBlocker(spec, lost));
+            apps.printBefore(spec, lost, "health.volumes.lost");
             terminal.printMessage("health.restore.lost-servers", Map.of("nodes", String.join(", ", lost)));
         }
         PreparedPlan prepared = lost.isEmpty()
@@ -129,6 +130,9 @@ final class SnapshotRestoreCommand extends Subcommand {
         preconditions.requireConfirmation(confirm, spec.name(), dryRun);
         plans.prompter().promptForPassphrase(false);
         runner.configure(changes, spec);
+        RestoreSnapshotFile.Preview preview = restore.preview(spec, file, SecretRef.recoveryPassphrase());
+        apps.printBefore(preview.volumes(), "health.volumes.empty");
+        preview.noticeKeys().forEach(terminal::printMessage);
         PreparedPlan prepared = dryRun
                 ? restore.plan(spec, file, SecretRef.recoveryPassphrase())
                 : preconditions.requirePlan(restore.planAndCheck(spec, file, SecretRef.recoveryPassphrase()), spec);

@@ -8,7 +8,6 @@ import dev.hearth.application.UpgradeCluster;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.HealthText;
@@ -69,7 +68,7 @@ final class StatusCommand extends Subcommand {
             }
         }
         boolean inSync = drift.map(StatusReport::isInSync).orElse(true);
-        checkHealth.saveResult(spec.name(), LastHealthCheck.of(runner.now(), health, inSync));
+        checkHealth.saveResult(spec.name(), runner.now(), health, inSync);
         if (terminal.isJson()) {
             terminal.printLine(terminal.json().health(runner.now(), health, inSync));
         } else {

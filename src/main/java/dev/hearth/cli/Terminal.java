@@ -94,7 +94,12 @@ public final class Terminal {
     }
 
     void printMessage(String key, Map<String, ?> values) {
-        printSanitized(messages, texts.get(key, values));
+        printText(texts.get(key, values));
+    }
+
+    /** Like {@link #printMessage}, for text that is already translated. */
+    void printText(String text) {
+        printSanitized(messages, text);
         messages.flush();
     }
 

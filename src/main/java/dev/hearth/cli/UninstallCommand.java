@@ -4,6 +4,7 @@ package dev.hearth.cli;
 import dev.hearth.application.ForgetCluster;
 import dev.hearth.application.UninstallCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
 import java.nio.file.Path;
@@ -32,13 +33,20 @@ final class UninstallCommand extends Subcommand {
     @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
     boolean dryRun;
 
-    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, UninstallCluster uninstall, ForgetCluster forget)
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            UninstallCluster uninstall,
+            ForgetCluster forget,
+            AppsReport apps)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
         runner.configure(changes, spec);
         CommandPreconditions refusals = new CommandPreconditions(terminal);
         refusals.refuseIf(uninstall.findBlocker(spec));
         refusals.requireConfirmation(confirm, spec.name(), dryRun);
+        apps.printBefore(spec, spec.nodes().stream().map(NodeSpec::name).toList(), "health.volumes.deleted");
         Optional<Path> merged = uninstall.findMergedKubeconfig(spec.name());
         int exitCode = runner.runMaintenance(uninstall.plan(spec), dryRun);
         merged.ifPresent(file -> terminal.printMessage(

@@ -6,11 +6,13 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeHealth;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.cluster.VolumeInventory;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.message.EnumIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -106,6 +108,32 @@ public final class HealthText {
 
     public static String state(NodeHealth.State state, Texts texts) {
         return texts.get("health.node." + EnumIds.of(state));
+    }
+
+    /**
+     * Returns a heading that says how old the list is, and then a line for each volume.
+     *
+     * @param volumes empty if they are unknown, which the heading then says
+     * @param consequence what the operation does to such volumes
+     */
+    public static List<String> describeVolumes(Optional<VolumeInventory> volumes, String consequence, Texts texts) {
+        if (volumes.isEmpty()) {
+            return List.of(consequence + " " + texts.get("health.volumes.unknown"));
+        }
+        List<String> lines = new ArrayList<>();
+        volumes.get()
+                .entries()
+                .forEach(entry -> lines.add(texts.get(
+                        "health.volumes.entry",
+                        Map.of("app", entry.app(), "claim", entry.claim(), "node", entry.node()))));
+        Map<String, String> time = Map.of(
+                "time",
+                TimeArgumentFormat.formatInstant(volumes.get().recordedAt().toString()));
+        lines.addFirst(
+                lines.isEmpty()
+                        ? texts.get("health.volumes.none", time)
+                        : consequence + " " + texts.get("health.volumes.known", time));
+        return lines;
     }
 
     /** Returns where an app's data lives, such as "Only on node2". */

@@ -31,6 +31,13 @@ public final class ClusterNetworkChange {
                 .or(() -> compare("service-cidr", planned.services(), ClusterNetworks.DEFAULT.services(), servers));
     }
 
+    /** Returns the {@code cluster-cidr} or {@code service-cidr} that a server's files set. */
+    public static String inEffect(NodeFacts server, String key, Cidr byDefault) {
+        return valueOf(server, "old.override-network", key)
+                .or(() -> valueOf(server, "old.network", key))
+                .orElse(byDefault.toString());
+    }
+
     private static Optional<Problem> compare(String key, Cidr planned, Cidr byDefault, List<NodeFacts> servers) {
         List<String> found = servers.stream()
                 .flatMap(server -> Stream.concat(

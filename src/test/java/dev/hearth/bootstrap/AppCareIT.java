@@ -27,6 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Follows an app with a local volume through the failures and operations that affect it. */
@@ -158,6 +160,7 @@ class AppCareIT extends AbstractCommandTest {
         assertPrinted("the data of PersistentVolume notes/data 1Gi", "an empty volume for notes/data 1Gi");
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
 
+        assertPrinted("the app starts with an empty volume", "notes: volume notes/data on node2");
         assertTrue(output().contains("Created an empty volume for notes/data 1Gi"), this::output);
         adapters.homelab().clock().sleep(Duration.ofSeconds(10));
         assertEquals("healthy", notesState());
@@ -190,9 +193,31 @@ class AppCareIT extends AbstractCommandTest {
 
         assertEquals(ExitCodes.OK, run(command), this::output);
 
+        assertPrintedFirst("this affects:", "notes: volume notes/data on node2");
         assertPrinted("Volume notes/data is on node2, which has left the cluster", "Add a node named node2");
         assertEquals(1, VolumeObject.list(api().objects()).size());
         assertEquals(1, status(ExitCodes.OK).path("nodes").size());
+    }
+
+    @Test
+    void namesVolumesBeforeUninstallOrSaysThatTheyAreUnknown() throws Exception {
+        buildWithNotes();
+        Files.writeString(adapters.clusters().folder("practice").resolve("volumes"), "damaged\n");
+        adapters.homelab().setPower("node1", false);
+        adapters.homelab().setPower("node2", false);
+        run("snapshot", "restore", plan, "now@node3", "--lost", "node1,node2", "--dry-run");
+        assertPrintedFirst("stay down", "no list of the affected volumes");
+
+        adapters.homelab().setPower("node1", true);
+        adapters.homelab().setPower("node2", true);
+        adapters.homelab().clock().sleep(Duration.ofMinutes(2));
+        run("uninstall", plan, "--dry-run");
+        assertPrintedFirst("is deleted", "notes: volume notes/data on node2");
+    }
+
+    private void assertPrintedFirst(String... phrases) {
+        String start = out.toString().lines().limit(2).collect(Collectors.joining("\n"));
+        assertTrue(Stream.of(phrases).allMatch(start::contains), this::output);
     }
 
     @Test
@@ -224,6 +249,7 @@ class AppCareIT extends AbstractCommandTest {
         adapters.homelab().world().cluster().setRecordedAddress("node1", Ipv4.of("192.168.5.91"));
         assertEquals(ExitCodes.CHANGES, run("snapshot", "restore", plan, "--from", file, "--dry-run"), this::output);
         assertPrinted("empty directories for all local-path volumes");
+        assertPrintedFirst("come back empty", "notes: volume notes/data on node2");
 
         assertEquals(
                 ExitCodes.OK, run("snapshot", "restore", plan, "--from", file, "--confirm", "practice"), this::output);

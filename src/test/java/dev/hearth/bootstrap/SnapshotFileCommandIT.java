@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
@@ -23,6 +24,7 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.provision.snapshot.SnapshotFile;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.nio.file.Files;
@@ -118,6 +120,36 @@ class SnapshotFileCommandIT extends AbstractCommandTest {
         assertEquals(
                 Set.of(old.k3s().version()),
                 adapters.useCases().upgradeCluster().runningK3sVersions(spec()));
+    }
+
+    @Test
+    void keepsFailoverTimingAndRefusesOtherNetwork() throws Exception {
+        ClusterDraft initial = adapters.initialDraft();
+        ClusterDraft draft = initial.withNodes(initial.nodes().subList(0, 1))
+                .withPlatform(initial.platform().withScope("control-plane"));
+        adapters.planFiles().write(draft.withText("advanced.failover", "fast"), Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+        assertEquals(ExitCodes.OK, run("snapshot", "download", plan, "--output", FILE), this::output);
+        reinstallAll();
+
+        for (String key : List.of("k3s.cluster-cidr", "k3s.service-cidr")) {
+            adapters.planFiles().write(draft.withText(key, "10.60.0.0/16"), Path.of(plan));
+            assertNotEquals(ExitCodes.OK, restore(), this::output);
+            assertTrue(output().contains("Set " + key + ": 10.4"), this::output);
+            assertEquals("", leftovers("192.168.5.11"));
+        }
+
+        adapters.planFiles().write(draft, Path.of(plan));
+        assertEquals(ExitCodes.OK, restore(), this::output);
+        String config = adapters.homelab()
+                .world()
+                .nodes()
+                .getFirst()
+                .file(K3sPaths.CONFIG)
+                .orElseThrow()
+                .text();
+        assertTrue(config.contains("election-timeout=1000"));
+        assertEquals(ExitCodes.OK, run("plan", plan), this::output);
     }
 
     @Test

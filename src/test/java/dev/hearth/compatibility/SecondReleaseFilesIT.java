@@ -13,6 +13,7 @@ import dev.hearth.adapter.storage.AppFolders;
 import dev.hearth.adapter.storage.EventJson;
 import dev.hearth.adapter.storage.FileJournal;
 import dev.hearth.adapter.storage.YamlPlanFiles;
+import dev.hearth.application.RestoreSnapshotFile;
 import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
@@ -22,6 +23,7 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.cluster.SnapshotDownload;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.state.UnfinishedRuns;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.port.GitRemote;
@@ -178,6 +180,22 @@ class SecondReleaseFilesIT {
                     .snapshotFiles()
                     .write(Path.of(SecondReleaseScenarios.SNAPSHOT_FILE), PASSPHRASE, files, snapshot::transferTo);
 
+            assertEquals(
+                    new RestoreSnapshotFile.Preview(Optional.empty(), List.of("health.restore.timing-unknown")),
+                    cli.simulator
+                            .useCases()
+                            .restoreSnapshotFile()
+                            .preview(
+                                    ClusterDraftValidator.validate(cli.simulator
+                                                    .planFiles()
+                                                    .parse(
+                                                            files.get("plan.yaml")
+                                                                    .revealText(),
+                                                            "plan.yaml")
+                                                    .draft())
+                                            .spec(),
+                                    Path.of(SecondReleaseScenarios.SNAPSHOT_FILE),
+                                    SecretRef.recoveryPassphrase()));
             cli.capture(
                     "restore",
                     0,

@@ -60,6 +60,11 @@ public record ClusterSpec(
                 TimeoutScale.NONE);
     }
 
+    public ClusterSpec withFailover(FailoverTiming changed) {
+        return new ClusterSpec(
+                name, addresses, apiName, nodes, platform, sources, order, decisions, changed, timeoutScale);
+    }
+
     public ClusterSpec withDecisions(PreflightDecisions changed) {
         return new ClusterSpec(
                 name, addresses, apiName, nodes, platform, sources, order, changed, failover, timeoutScale);

@@ -261,6 +261,7 @@ public enum ProblemCode {
     SNAPSHOT_FILE_OF_OTHER_CLUSTER,
     /** Arguments: {@code path}, {@code found} and {@code required} (k3s versions), {@code folder}. */
     SNAPSHOT_FILE_OTHER_MINOR,
+    SNAPSHOT_FILE_OTHER_NETWORK,
     /** Arguments: {@code node}, {@code found} (the running k3s version), {@code required} (the planned version). */
     K3S_OTHER_MINOR,
     K3S_DOWNGRADE,

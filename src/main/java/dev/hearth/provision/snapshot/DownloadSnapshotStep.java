@@ -2,10 +2,17 @@
 package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.checksum.Sha256;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.FailoverTiming;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SnapshotDownload;
+import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.cluster.VolumeInventory;
+import dev.hearth.domain.message.EnumIds;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.network.ClusterNetworks;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -18,10 +25,15 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.ClusterNetworkChange;
 import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.provision.apps.AwaitAppsStep;
 import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.EtcdTiming;
 import dev.hearth.provision.step.StepInfos;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
@@ -39,7 +51,7 @@ import java.util.TreeMap;
  * @param prefix the name given to {@link TakeSnapshotStep}
  * @param folder the local cluster folder
  */
-record DownloadSnapshotStep(String cluster, String prefix, SnapshotFile file, Path folder, StepPorts ports)
+record DownloadSnapshotStep(ClusterSpec spec, String prefix, SnapshotFile file, Path folder, StepPorts ports)
         implements Step {
     @Override
     public StepInfo info() {
@@ -107,13 +119,40 @@ record DownloadSnapshotStep(String cluster, String prefix, SnapshotFile file, Pa
         Map<String, Secret> files = new TreeMap<>(Map.of(
                 SnapshotFile.NAME, Secret.of(name),
                 SnapshotFile.CHECKSUM, Secret.of(checksum),
-                SnapshotFile.CLUSTER, Secret.of(cluster),
+                SnapshotFile.CLUSTER, Secret.of(spec.name()),
                 SnapshotFile.K3S_VERSION, Secret.of(shell.k3sVersion().orElse("")),
                 SnapshotFile.TOKEN, context.require(OutputKeys.TOKEN)));
         context.find(OutputKeys.AGENT_TOKEN).ifPresent(token -> files.put(SnapshotFile.AGENT_TOKEN, token));
         ClusterFolderFiles.read(folder.resolve("draft.yaml")).ifPresent(plan -> files.put(SnapshotFile.PLAN, plan));
         ClusterFolderFiles.read(folder.resolve(SnapshotFile.RELEASES))
                 .ifPresent(releases -> files.put(SnapshotFile.RELEASES, releases));
+        NodeFacts server = context.require(OutputKeys.facts(
+                context.require(OutputKeys.EXISTING_CLUSTER).leadServer().name()));
+        server.k3s()
+                .electionTimeoutMillis()
+                .ifPresent(millis -> files.put(
+                        SnapshotFile.FAILOVER,
+                        Secret.of(EnumIds.of(
+                                millis < EtcdTiming.STANDARD.electionMillis()
+                                        ? FailoverTiming.FAST
+                                        : FailoverTiming.STANDARD))));
+        files.put(
+                SnapshotFile.POD_NETWORK,
+                Secret.of(ClusterNetworkChange.inEffect(server, "cluster-cidr", ClusterNetworks.DEFAULT.pods())));
+        files.put(
+                SnapshotFile.SERVICE_NETWORK,
+                Secret.of(ClusterNetworkChange.inEffect(server, "service-cidr", ClusterNetworks.DEFAULT.services())));
+        try {
+            List<UserApp> apps = ApiFailover.call(
+                    spec, ports, context, api -> AwaitAppsStep.listApps(spec, api, ports, context.now()));
+            files.put(
+                    SnapshotFile.VOLUMES,
+                    Secret.of(VolumeInventory.of(context.now(), apps).toText()));
+        } catch (ProblemException e) {
+            // The backup matters more than the list. A restore says that the file has none.
+            context.log(LocalizableMessage.join(
+                    ": ", MessageKey.APPS_NOT_CHECKED.of(), e.problem().detail()));
+        }
         return files;
     }
 

@@ -125,7 +125,7 @@ public final class FileRestorePlanFactory {
                         policy.maxAttempts()));
     }
 
-    /** Announces the empty volumes in a dry run, which cannot read their names from the snapshot. */
+    /** Announces the empty volumes in a dry run, which has no API server to list them. */
     private static final class EmptyVolumesStep extends DelegatingStep {
         EmptyVolumesStep(Step step) {
             super(step);

@@ -2,6 +2,11 @@
 package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.checksum.Sha256;
+import dev.hearth.domain.cluster.FailoverTiming;
+import dev.hearth.domain.cluster.VolumeInventory;
+import dev.hearth.domain.message.EnumIds;
+import dev.hearth.domain.network.Cidr;
+import dev.hearth.domain.network.ClusterNetworks;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -18,6 +23,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An encrypted local file with an etcd snapshot and everything else that a restore onto new machines needs. It does not
@@ -31,6 +37,12 @@ public record SnapshotFile(Path path, Secret passphrase, SnapshotFileStore store
     static final String TOKEN = "server-token";
     static final String AGENT_TOKEN = "agent-token";
     static final String PLAN = "plan.yaml";
+
+    // Files of earlier releases lack these entries.
+    static final String VOLUMES = "volumes";
+    static final String FAILOVER = "failover";
+    static final String POD_NETWORK = "cluster-cidr";
+    static final String SERVICE_NETWORK = "service-cidr";
     /** The versions that are pinned for the cluster. The file has the same name in the cluster folder. */
     static final String RELEASES = "releases.yaml";
 
@@ -50,7 +62,29 @@ public record SnapshotFile(Path path, Secret passphrase, SnapshotFileStore store
 
         /** Returns the cluster's plan, unless the computer that wrote the file had none stored. */
         public Optional<String> plan() {
-            return Optional.ofNullable(files.get(PLAN)).map(Secret::revealText);
+            return text(PLAN);
+        }
+
+        public Optional<VolumeInventory> volumes() {
+            return text(VOLUMES).flatMap(VolumeInventory::parse);
+        }
+
+        public Optional<FailoverTiming> failover() {
+            return Stream.of(FailoverTiming.STANDARD, FailoverTiming.FAST)
+                    .filter(timing -> text(FAILOVER).equals(Optional.of(EnumIds.of(timing))))
+                    .findFirst();
+        }
+
+        public Optional<ClusterNetworks> networks() {
+            return text(POD_NETWORK)
+                    .flatMap(Cidr::parse)
+                    .flatMap(pods -> text(SERVICE_NETWORK)
+                            .flatMap(Cidr::parse)
+                            .map(services -> new ClusterNetworks(pods, services)));
+        }
+
+        private Optional<String> text(String file) {
+            return Optional.ofNullable(files.get(file)).map(Secret::revealText);
         }
 
         /** Pins the snapshot's versions, so that a newer Hearth installs the k3s that the cluster had. */

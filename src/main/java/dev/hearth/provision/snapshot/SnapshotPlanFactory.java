@@ -99,7 +99,7 @@ public final class SnapshotPlanFactory {
      */
     public static Plan downloadPlan(ClusterSpec spec, String name, SnapshotFile file, Path folder, StepPorts ports) {
         List<Step> steps = takeSteps(spec, name, ports);
-        steps.add(new DownloadSnapshotStep(spec.name(), name, file, folder, ports));
+        steps.add(new DownloadSnapshotStep(spec, name, file, folder, ports));
         return Plan.of(steps, true);
     }
 

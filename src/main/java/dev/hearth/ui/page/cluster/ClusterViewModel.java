@@ -4,9 +4,8 @@ package dev.hearth.ui.page.cluster;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.cluster.SnapshotDownload;
-import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.cluster.VolumeInventory;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.StepInfo;
@@ -61,12 +60,13 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private final ObjectProperty<ClusterReading> reading = new SimpleObjectProperty<>(ClusterReading.NONE);
     private final BooleanProperty busy = new SimpleBooleanProperty();
     private final AsyncValue<Optional<SnapshotDownload>> lastDownload;
+    private final AsyncValue<Optional<VolumeInventory>> storedVolumes;
     private final ObservableValue<Boolean> idle;
 
     private Optional<ClusterSpec> currentSpec = Optional.empty();
     private DryRunResult pendingDryRun = DryRunResult.empty();
     private Optional<Problem> planError = Optional.empty();
-    private List<UserApp> knownApps = List.of();
+    private Optional<VolumeInventory> seenVolumes = Optional.empty();
     private final List<Runnable> leaveHandlers = new ArrayList<>();
     private boolean entered;
     private boolean hidden;
@@ -95,6 +95,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         this.monitoring = monitoring;
         this.context = context;
         this.lastDownload = new AsyncValue<>(context.background(), context.ui());
+        this.storedVolumes = new AsyncValue<>(context.background(), context.ui());
         this.idle = busy.flatMap(running -> specProperty().map(spec -> !running && spec.isPresent()));
         this.dryRunTask = new DryRunTask(monitoring.runPlan(), context.background(), context.ui());
         this.live =
@@ -249,7 +250,10 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         planError = Optional.empty();
         driftKnown = false;
         stepsSawFault = false;
-        knownApps = List.of();
+        seenVolumes = Optional.empty();
+        storedVolumes.reset();
+        currentSpec.ifPresent(
+                spec -> storedVolumes.load(() -> monitoring.checkHealth().lastVolumes(spec.name())));
         recompute();
     }
 
@@ -405,7 +409,9 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
             stepsSawFault = true;
             driftKnown = false;
         }
-        health.get().flatMap(ClusterHealth::apps).ifPresent(apps -> knownApps = apps);
+        health.get()
+                .flatMap(ClusterHealth::apps)
+                .ifPresent(apps -> seenVolumes = Optional.of(VolumeInventory.of(now(), apps)));
         recompute();
         currentSpec.ifPresent(spec -> saveHealthCheck(spec.name()));
         if (previous.isPresent()
@@ -424,10 +430,10 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
 
     /** Saves the health result for the cluster list on the Welcome page, which does not contact any machine itself. */
     private void saveHealthCheck(String name) {
+        Instant time = now();
         health.get()
-                .map(found -> LastHealthCheck.of(context.clock().instant(), found, true))
-                .ifPresent(healthCheck -> context.background()
-                        .execute(() -> monitoring.checkHealth().saveResult(name, healthCheck)));
+                .ifPresent(found -> context.background()
+                        .execute(() -> monitoring.checkHealth().saveResult(name, time, found, true)));
     }
 
     private static List<ClusterMember> unknownMembers(ClusterSpec spec) {
@@ -509,9 +515,10 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         return secretProblems().values().stream().anyMatch(MissingInputProblems::isMissingSecret);
     }
 
-    /** Returns the apps as they were last seen, which may be before an outage. */
-    List<UserApp> knownApps() {
-        return knownApps;
+    /** Returns the local volumes as they were last seen, which may be before an outage or in an earlier session. */
+    Optional<VolumeInventory> knownVolumes() {
+        return seenVolumes.or(
+                () -> storedVolumes.stateProperty().getValue().value().flatMap(stored -> stored));
     }
 
     ObservableValue<ClusterReading> readingProperty() {

@@ -3,11 +3,7 @@ package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.CheckedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.UserApp;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.i18n.HealthText;
-import dev.hearth.i18n.Texts;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.wizard.AsyncValue;
 import java.util.HashMap;
@@ -79,23 +75,9 @@ abstract non-sealed class Operation implements MaintenanceViewModel.Dialog {
     /** Called when the plan has passed its checks and is about to run. */
     void beforeRun() {}
 
-    /** Warns about the apps that keep data on the disks of these nodes, if there are any. */
-    final void addAppsWithLocalData(OperationForm form, List<String> nodes) {
-        Texts texts = context.page().texts();
-        List<String> lines = context.cluster().knownApps().stream()
-                .filter(app -> app.volumes().stream()
-                        .anyMatch(volume ->
-                                volume.storage() == UserApp.Storage.NODE && nodes.contains(volume.location())))
-                .map(app -> app.name() + ": " + HealthText.data(app, texts))
-                .toList();
-        if (!lines.isEmpty()) {
-            form.note("apps", true, text(".apps"));
-            form.list("apps", lines);
-        }
-    }
-
-    final List<String> allNodes() {
-        return spec.nodes().stream().map(NodeSpec::name).toList();
+    /** Names the volumes on these nodes and their apps, with the text that says what happens to them. */
+    final void addVolumesOn(OperationForm form, List<String> nodes, String consequence) {
+        form.volumes(context.cluster().knownVolumes().map(all -> all.on(nodes)), consequence);
     }
 
     /** Returns the key of the title. The keys of the description and the button add {@code .what} and {@code .go}. */

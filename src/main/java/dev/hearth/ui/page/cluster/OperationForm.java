@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.domain.cluster.VolumeInventory;
+import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.DialogField;
@@ -70,6 +72,15 @@ final class OperationForm {
                 4, lines.stream().map(line -> Labels.wrapping("•  " + line)).toArray(Node[]::new));
         items.setPadding(new Insets(0, 0, 0, 26));
         add(items).setId("maintenance-" + name + "-list");
+    }
+
+    /** @param volumes empty if they are unknown */
+    void volumes(Optional<VolumeInventory> volumes, String consequence) {
+        List<String> lines = HealthText.describeVolumes(volumes, consequence, texts);
+        note("apps", volumes.isEmpty() || lines.size() > 1, lines.getFirst());
+        if (lines.size() > 1) {
+            list("apps", lines.subList(1, lines.size()));
+        }
     }
 
     void checkBox(String name, BooleanProperty selected) {

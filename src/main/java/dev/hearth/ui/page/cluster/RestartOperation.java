@@ -35,7 +35,7 @@ final class RestartOperation extends Operation {
         if (spec.quorum().faultTolerance() == 0 && nodes.stream().anyMatch(node -> node.role() == NodeRole.SERVER)) {
             form.note("quorum", true, context.page().texts().get("maintenance.restart.no-quorum"));
         }
-        addAppsWithLocalData(form, nodes.stream().map(NodeSpec::name).toList());
+        addVolumesOn(form, nodes.stream().map(NodeSpec::name).toList(), text(".apps"));
     }
 
     @Override

@@ -99,7 +99,7 @@ final class RestoreOperation extends Operation {
                     "lost-servers",
                     true,
                     texts.get("maintenance.restore.lost", lost) + " " + texts.get("health.restore.lost-servers", lost));
-            addAppsWithLocalData(form, lostServers);
+            addVolumesOn(form, lostServers, texts.get("health.volumes.lost"));
             form.checkBox("lost", lossAccepted);
         }
     }

@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.CheckedPlan;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.AsyncValue;
@@ -23,7 +24,10 @@ final class UninstallOperation extends Operation {
 
     @Override
     void addFields(OperationForm form) {
-        addAppsWithLocalData(form, allNodes());
+        addVolumesOn(
+                form,
+                spec.nodes().stream().map(NodeSpec::name).toList(),
+                context.page().texts().get("health.volumes.deleted"));
         form.hint(text(".stays"));
     }
 

@@ -2,7 +2,7 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.domain.cluster.LocalVolume;
-import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.cluster.VolumeInventory;
 import dev.hearth.ui.wizard.AsyncValue;
 import java.util.HashMap;
 import java.util.List;
@@ -51,10 +51,10 @@ final class VolumeLossInput {
     }
 
     private String describe(LocalVolume volume) {
-        List<String> apps = context.cluster().knownApps().stream()
-                .filter(app -> app.volumes().stream()
-                        .anyMatch(each -> volume.claim().equals(app.namespace() + "/" + each.name())))
-                .map(UserApp::name)
+        List<String> apps = context.cluster().knownVolumes().stream()
+                .flatMap(known -> known.entries().stream())
+                .filter(entry -> entry.claim().equals(volume.claim()))
+                .map(VolumeInventory.Entry::app)
                 .toList();
         List<String> users = apps.isEmpty() ? volume.pods() : apps;
         return users.isEmpty()

@@ -25,6 +25,7 @@ import dev.hearth.simulator.data.SimulatedObjectStore;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.componentgraph.Tone;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,8 +91,8 @@ class ClusterViewModelIT {
                     }
 
                     @Override
-                    public void saveResult(String cluster, LastHealthCheck result) {
-                        savedHealthChecks.add(result);
+                    public void saveResult(String cluster, Instant time, ClusterHealth health, boolean inSync) {
+                        savedHealthChecks.add(LastHealthCheck.of(time, health, inSync));
                     }
                 };
             }

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.DownloadSnapshot;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.message.EnumIds;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.componentgraph.Tone;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
@@ -73,6 +77,33 @@ class OverviewIT {
                 assertEquals(List.of(), ClippingCheck.findClipped(scene.getRoot()));
             });
         }
+    }
+
+    @Test
+    void namesVolumesBeforeContinuingOrRestoringFileInLaterSession() throws Exception {
+        fixture = DashboardFixture.built(3);
+        DashboardFixture.deployNotes(fixture.cluster.adapters);
+        SecretRef passphrase = SecretRef.recoveryPassphrase();
+        fixture.secrets.put(
+                passphrase, fixture.cluster.adapters.secrets().find(passphrase).orElseThrow());
+        DownloadSnapshot download = fixture.cluster.adapters.useCases().downloadSnapshot();
+        ClusterSpec spec = fixture.cluster.spec();
+        fixture.cluster.run(download.plan(spec, download.defaultFile(spec), passphrase));
+        fixture.enter();
+        fixture.setPower(false, "node1", "node2");
+
+        show("dashboard-continue", 1280, scene -> maintenance.open(RestoreOperation.continueFrom("node3")))
+                .assertShows("maintenance-apps-list", "notes: volume notes/data on node2");
+
+        fixture.locale = Locale.GERMAN;
+        PageState restore = show(
+                "dashboard-restore-file-german",
+                1024,
+                scene -> DashboardFixture.confirm(maintenance, RestoreFileOperation.ACTION));
+        restore.assertShows("maintenance-apps-list", "notes/data");
+        restore.assertDisabled("maintenance-go");
+        Fx.run(() -> ((RestoreFileOperation) maintenance.operation().orElseThrow()).accepted.set(true));
+        assertTrue(Fx.get(() -> maintenance.readyProperty().getValue()));
     }
 
     @Test
