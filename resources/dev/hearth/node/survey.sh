@@ -3,8 +3,10 @@
 # temporary files, which it removes. Prints key=value lines between survey=1 and end=ok. Runs as root.
 # $1: the planned VIP   $2: IP addresses to probe, space-separated   $3: URLs to test, space-separated
 # $4: the k3s data directory   $5: "brief" to skip the performance tests, or "lan" to scan only the LAN (needs no root)
+# $6: the whole number by which the time limits for HTTPS and DNS are multiplied (default: 1)
 LC_ALL=C; export LC_ALL
 given=$PATH
+scale=${6:-1}
 PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr '\n\t' '  ')"; }
 have() { command -v "$1" >/dev/null 2>&1; }
@@ -53,15 +55,15 @@ for a in $2; do
   { ip neigh flush to "$a" >/dev/null 2>&1; pings "$a" > "$work/ping.$a" 2>/dev/null && echo "$a" > "$work/pong.$a"; } &
 done
 for u in $3; do
-  { if have curl; then c=$(curl -s -o /dev/null -m 5 -w '%{http_code}' "$u"); r=$?
-    elif have wget; then wget -q -T 5 -O /dev/null "$u"; r=$?; c=$r; case $r in 6 | 8) r=0 ;; esac # 6: authentication required, as registries respond; 8: any other error response
+  { if have curl; then c=$(curl -s -o /dev/null -m $((5 * scale)) -w '%{http_code}' "$u"); r=$?
+    elif have wget; then wget -q -T $((5 * scale)) -O /dev/null "$u"; r=$?; c=$r; case $r in 6 | 8) r=0 ;; esac # 6: authentication required, as registries respond; 8: any other error response
     else r=127; c=none; fi
     echo "$u $r ${c:-000}" > "$work/out.$(printf %s "$u" | tr -c 'A-Za-z0-9' _)"; } &
 done
-# Query each IPv4 DNS server for "localhost" for up to 2 s. Any reply counts, even an error.
+# Query each IPv4 DNS server for "localhost" for up to 2 s, scaled. Any reply counts, even an error.
 [ -n "$3" ] && have perl && for s in $(cat /etc/resolv.conf /run/systemd/resolve/resolv.conf 2>/dev/null | awk '$1 == "nameserver" && $2 ~ /^[0-9.]+$/ && !seen[$2]++ {print $2}'); do
   { perl -MSocket -e 'socket(S, PF_INET, SOCK_DGRAM, 0) or exit 0; connect(S, sockaddr_in(53, inet_aton($ARGV[0]))) or exit 9; vec($in, fileno S, 1) = 1;
-      for (1 .. 4) { send(S, pack("n6 C/a x n2", $_, 256, 1, 0, 0, 0, "localhost", 1, 1), 0); exit 0 if select($out = $in, undef, undef, 0.5) > 0 && defined recv(S, $reply, 512, 0) } exit 9' "$s" 2>/dev/null
+      for (1 .. 4 * $ARGV[1]) { send(S, pack("n6 C/a x n2", $_, 256, 1, 0, 0, 0, "localhost", 1, 1), 0); exit 0 if select($out = $in, undef, undef, 0.5) > 0 && defined recv(S, $reply, 512, 0) } exit 9' "$s" "$scale" 2>/dev/null
     [ $? = 9 ] && echo "$s" > "$work/dns.$s"; } &
 done
 disk=$4
@@ -94,7 +96,7 @@ domains=$(cat /etc/resolv.conf /run/systemd/resolve/resolv.conf 2>/dev/null | tr
   | awk '$1 == "search" {for (i = 2; i <= NF; i++) {sub(/[.]$/, "", $i); if ($i ~ /^[a-z0-9_][a-z0-9_.-]*$/ && !seen[$i]++) print $i}}')
 for s in $domains; do say net.search "$s"; done
 # The trailing dot keeps the resolver from appending another search domain, whose wildcard would answer instead.
-for s in $(for s in $domains; do { timeout 2 getent hosts "hearth-no-such-host.$s." >/dev/null 2>&1 && echo "$s"; } & done; wait); do say net.wildcard "$s"; done
+for s in $(for s in $domains; do { timeout $((2 * scale)) getent hosts "hearth-no-such-host.$s." >/dev/null 2>&1 && echo "$s"; } & done; wait); do say net.wildcard "$s"; done
 sed -n 's/^# omitted: /old.omitted-search=/p' /etc/rancher/k3s/resolv.conf 2>/dev/null
 
 [ -x /usr/local/bin/k3s ] && say old.k3s-file "$(stat -c '%d %i %s %y %z' /usr/local/bin/k3s 2>/dev/null)"

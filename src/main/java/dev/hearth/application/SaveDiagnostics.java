@@ -218,8 +218,8 @@ public final class SaveDiagnostics {
                     () -> shell.runChecked(NodeCommands.unitState(unit)).stdout());
             archive.add(
                     folder + "facts.txt",
-                    () -> shell.runChecked(
-                                    NodeCommands.collectFacts(spec.addresses().vip(), List.of(), List.of()))
+                    () -> shell.runChecked(NodeCommands.collectFacts(
+                                    spec.addresses().vip(), List.of(), List.of(), spec.timeoutScale()))
                             .stdout());
         }
         return connected;

@@ -35,13 +35,17 @@ public final class NodeClient {
             throws ProblemException, InterruptedException {
         return NodeFacts.parse(
                 node,
-                runChecked(NodeCommands.collectFacts(vip, addresses, urls)).stdout());
+                runChecked(NodeCommands.collectFacts(
+                                vip, addresses, urls, host.access().timeoutScale()))
+                        .stdout());
     }
 
     /** Runs {@link NodeCommands#collectBriefFacts}. */
     public NodeFacts collectBriefFacts(Ipv4 vip) throws ProblemException, InterruptedException {
         return NodeFacts.parse(
-                node, runChecked(NodeCommands.collectBriefFacts(vip)).stdout());
+                node,
+                runChecked(NodeCommands.collectBriefFacts(vip, host.access().timeoutScale()))
+                        .stdout());
     }
 
     /** Runs {@link NodeCommands#scanLan}. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.RemoteCommand;
@@ -122,17 +123,18 @@ public final class NodeCommands {
      * @param vip the planned VIP
      * @param addresses IPs to probe on the LAN; all are pinged once in parallel, for at most a second
      * @param urls URLs that the node must reach, each within 5 s
+     * @param scale extends the time limits within the script
      */
-    public static RemoteCommand collectFacts(Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
-        return collectFacts("", vip, addresses, urls);
+    public static RemoteCommand collectFacts(Ipv4 vip, List<Ipv4> addresses, List<String> urls, TimeoutScale scale) {
+        return collectFacts("", vip, addresses, urls, scale);
     }
 
     /**
      * Collects the subset of {@link #collectFacts} that describes the node and its installed software, except the k3s
      * version. It writes nothing, not even to test the disk.
      */
-    public static RemoteCommand collectBriefFacts(Ipv4 vip) {
-        return collectFacts("brief", vip, List.of(), List.of());
+    public static RemoteCommand collectBriefFacts(Ipv4 vip, TimeoutScale scale) {
+        return collectFacts("brief", vip, List.of(), List.of(), scale);
     }
 
     /**
@@ -150,7 +152,8 @@ public final class NodeCommands {
         return addresses.stream().map(Ipv4::toString).collect(Collectors.joining(" "));
     }
 
-    private static RemoteCommand collectFacts(String mode, Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
+    private static RemoteCommand collectFacts(
+            String mode, Ipv4 vip, List<Ipv4> addresses, List<String> urls, TimeoutScale scale) {
         return RemoteCommand.script(
                         "survey",
                         NodeScripts.FACTS,
@@ -158,7 +161,8 @@ public final class NodeCommands {
                         joinAddresses(addresses),
                         String.join(" ", urls),
                         K3sPaths.DATA,
-                        mode)
+                        mode,
+                        String.valueOf((int) Math.ceil(scale.factor())))
                 .asRoot()
                 .withTimeout(Duration.ofSeconds(30));
     }

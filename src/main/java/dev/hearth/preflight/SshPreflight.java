@@ -188,7 +188,7 @@ public final class SshPreflight implements Preflight {
                                     .map(Integer::valueOf)
                                     .orElse(1500),
                             source.node().address(),
-                            PROBE_TIME);
+                            source.node().access().timeoutScale().apply(PROBE_TIME));
         } catch (ProblemException e) {
             return Optional.empty();
         }

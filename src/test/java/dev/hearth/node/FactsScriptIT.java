@@ -151,6 +151,15 @@ class FactsScriptIT {
     }
 
     @Test
+    void extendsHttpsTimeLimitByTimeoutScale() throws IOException, InterruptedException, ProblemException {
+        String curlThatPrintsItsLimit = "set -- \"$@\" 10; curl() { echo $5; }";
+        assertEquals(
+                List.of("https://ghcr.io/v2/ 0 50"),
+                ScriptOutput.parse("here", scriptOutput(curlThatPrintsItsLimit, "https://ghcr.io/v2/", ""))
+                        .all("net.out"));
+    }
+
+    @Test
     void stopsEarlyWhenTempDirectoryIsUnwritable() throws IOException, InterruptedException, ProblemException {
         ScriptOutput result = runWithFakes("mktemp() { return 1; }; TMPDIR=/full");
         assertEquals(
