@@ -60,25 +60,33 @@ final class SimulatedImageRegistry {
                 pod,
                 Map.of(
                         "metadata",
-                        Map.of(
-                                "name", pod.name(),
-                                "namespace", pod.namespace(),
-                                "labels", workload.stringMap("spec", "selector", "matchLabels")),
+                                Map.of(
+                                        "name", pod.name(),
+                                        "namespace", pod.namespace(),
+                                        "labels", workload.stringMap("spec", "selector", "matchLabels")),
                         "spec",
-                        Map.of("nodeName", "node2", "containers", List.of(Map.of("name", name, "image", image))),
+                                Map.of(
+                                        "nodeName",
+                                        "node2",
+                                        "containers",
+                                        List.of(Map.of("name", name, "image", image))),
                         "status",
-                        Map.of(
-                                "containerStatuses",
-                                List.of(Map.of(
-                                        "name",
-                                        name,
-                                        "image",
-                                        image,
-                                        "restartCount",
-                                        0,
-                                        "state",
-                                        Map.of(
-                                                "waiting",
-                                                Map.of("reason", "ErrImagePull", "message", RATE_LIMIT_MESSAGE))))))));
+                                Map.of(
+                                        "containerStatuses",
+                                        List.of(Map.of(
+                                                "name",
+                                                name,
+                                                "image",
+                                                image,
+                                                "restartCount",
+                                                0,
+                                                "state",
+                                                Map.of(
+                                                        "waiting",
+                                                        Map.of(
+                                                                "reason",
+                                                                "ErrImagePull",
+                                                                "message",
+                                                                RATE_LIMIT_MESSAGE))))))));
     }
 }

@@ -27,14 +27,12 @@ record SimulatedServiceLb(SimulatedCluster cluster) {
 
     private static KubernetesManifest manifest() {
         return YamlDocuments.toManifest(Map.of(
-                "apiVersion",
-                DAEMON_SET.apiVersion(),
-                "kind",
-                DAEMON_SET.kind(),
+                "apiVersion", DAEMON_SET.apiVersion(),
+                "kind", DAEMON_SET.kind(),
                 "metadata",
-                Map.of(
-                        "name", DAEMON_SET.name(),
-                        "namespace", DAEMON_SET.namespace(),
-                        "labels", Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
+                        Map.of(
+                                "name", DAEMON_SET.name(),
+                                "namespace", DAEMON_SET.namespace(),
+                                "labels", Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
     }
 }
