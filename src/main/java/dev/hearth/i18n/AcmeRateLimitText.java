@@ -20,11 +20,7 @@ public final class AcmeRateLimitText {
 
     private AcmeRateLimitText() {}
 
-    /**
-     * Returns the description.
-     *
-     * @param satisfiedEvidence returns the evidence of the step with a given id, if a dry run found it up to date
-     */
+    /** @param satisfiedEvidence returns the evidence of the step with a given id, if a dry run found it up to date */
     public static String of(
             PlatformSpec platform, Function<String, Optional<LocalizableMessage>> satisfiedEvidence, Texts texts) {
         if (!(platform.certificates() instanceof CertificateSource.Acme acme)) {

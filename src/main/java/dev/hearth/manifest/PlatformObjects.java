@@ -53,16 +53,14 @@ public final class PlatformObjects {
 
     public static KubernetesManifest namespace(String name) {
         return withDefaults(CustomResources.orderedMap(
-                "apiVersion",
-                "v1",
-                "kind",
-                "Namespace",
+                "apiVersion", "v1",
+                "kind", "Namespace",
                 "metadata",
-                CustomResources.orderedMap(
-                        "labels",
-                        CustomResources.orderedMap(CustomResources.MANAGED_BY, CustomResources.HEARTH),
-                        "name",
-                        name)));
+                        CustomResources.orderedMap(
+                                "labels",
+                                CustomResources.orderedMap(CustomResources.MANAGED_BY, CustomResources.HEARTH),
+                                "name",
+                                name)));
     }
 
     /**

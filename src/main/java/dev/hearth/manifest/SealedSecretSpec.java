@@ -87,12 +87,9 @@ public record SealedSecretSpec(
         Map<String, String> secretLabels = new TreeMap<>(labels);
         secretLabels.put(CustomResources.MANAGED_BY, CustomResources.HEARTH);
         Map<String, Object> metadata = CustomResources.orderedMap(
-                "name",
-                name,
-                "namespace",
-                namespace,
-                "labels",
-                Map.of(CustomResources.MANAGED_BY, CustomResources.HEARTH));
+                "name", name,
+                "namespace", namespace,
+                "labels", Map.of(CustomResources.MANAGED_BY, CustomResources.HEARTH));
         Map<String, Object> template =
                 CustomResources.orderedMap("name", name, "namespace", namespace, "labels", secretLabels);
         if (!scope.annotations().isEmpty()) {
@@ -100,17 +97,14 @@ public record SealedSecretSpec(
             template.put("annotations", scope.annotations());
         }
         return PlatformObjects.protect(CustomResources.orderedMap(
-                "apiVersion",
-                API,
-                "kind",
-                KIND,
-                "metadata",
-                metadata,
+                "apiVersion", API,
+                "kind", KIND,
+                "metadata", metadata,
                 "spec",
-                CustomResources.orderedMap(
-                        "encryptedData",
-                        sealed,
-                        "template",
-                        CustomResources.orderedMap("type", type, "metadata", template))));
+                        CustomResources.orderedMap(
+                                "encryptedData",
+                                sealed,
+                                "template",
+                                CustomResources.orderedMap("type", type, "metadata", template))));
     }
 }

@@ -46,8 +46,6 @@ final class HybridCipher {
     }
 
     /**
-     * Decrypts a value.
-     *
      * @throws GeneralSecurityException if it was sealed for another key or label, or is corrupt; upstream does not
      *     distinguish these cases either
      */

@@ -40,11 +40,7 @@ public final class SealingCertificate {
         this.notAfter = notAfter;
     }
 
-    /**
-     * Parses a certificate.
-     *
-     * @throws IllegalArgumentException if the text is not an RSA certificate in PEM format
-     */
+    /** @throws IllegalArgumentException if the text is not an RSA certificate in PEM format */
     public static SealingCertificate parse(String pem) {
         byte[] encoded = new DerReader(PemBlock.parseFirst(pem).content()).readElement(SEQUENCE);
         DerReader body = new DerReader(encoded).readNested(SEQUENCE).readNested(SEQUENCE);

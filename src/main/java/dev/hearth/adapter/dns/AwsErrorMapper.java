@@ -17,7 +17,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  * Converts AWS errors to problems. The codes are from the Route 53 API reference ("Common errors"), and the message
  * formats are those seen in practice.
  */
-final class AwsErrorMapper {
+record AwsErrorMapper(String accessKeyId, String host) {
     /**
      * Matches {@code Signature expired: 20261122T150000Z is now earlier than 20261122T151000Z (20261122T151500Z - 5
      * min.)}.
@@ -28,13 +28,6 @@ final class AwsErrorMapper {
             Pattern.compile("not authorized to perform: (\\S+)(?: on resource: (\\S+))?");
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssX", Locale.ROOT);
-    private final String accessKeyId;
-    private final String host;
-
-    AwsErrorMapper(String accessKeyId, String host) {
-        this.accessKeyId = accessKeyId;
-        this.host = host;
-    }
 
     /**
      * Converts an SDK exception.

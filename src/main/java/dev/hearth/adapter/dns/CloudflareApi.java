@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 
 /** Client for Cloudflare's API v4. It uses an API token, never the global API key, which has unrestricted access. */
-final class CloudflareApi implements DnsApi {
+record CloudflareApi(RestClient rest) implements DnsApi {
     static final TokenApiAdapter ADAPTER = new TokenApiAdapter(
             new DnsProvider.Cloudflare(), URI.create("https://api.cloudflare.com/client/v4"), CloudflareApi::new);
 
@@ -27,11 +27,6 @@ final class CloudflareApi implements DnsApi {
     private static final String ACTIVE = "active";
     private static final Set<Integer> RECORD_EXISTS_CODES = Set.of(81057, 81058);
     private static final int RECORD_NOT_FOUND_CODE = 81044;
-    private final RestClient rest;
-
-    CloudflareApi(RestClient rest) {
-        this.rest = rest;
-    }
 
     private record TxtRecord(String id, String value) {}
 

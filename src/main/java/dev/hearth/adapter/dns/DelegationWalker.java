@@ -21,17 +21,8 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Follows delegations from the root to a name with non-recursive queries (RFC 1034, 5.3.3). */
-final class DelegationWalker {
+record DelegationWalker(DnsClientConfig config, DnsClient client, SystemResolvers resolvers) {
     private static final int MAX_SERVERS_PER_ZONE = 4;
-    private final DnsClientConfig config;
-    private final DnsClient client;
-    private final SystemResolvers resolvers;
-
-    DelegationWalker(DnsClientConfig config, DnsClient client, SystemResolvers resolvers) {
-        this.config = config;
-        this.client = client;
-        this.resolvers = resolvers;
-    }
 
     /** A zone and its name servers. */
     record ZoneCut(Name zone, List<NameServer> servers) {}

@@ -13,18 +13,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Client for DigitalOcean's API v2, using a personal access token. */
-final class DigitalOceanApi implements DnsApi {
+record DigitalOceanApi(RestClient rest) implements DnsApi {
     static final TokenApiAdapter ADAPTER = new TokenApiAdapter(
             new DnsProvider.DigitalOcean(), URI.create("https://api.digitalocean.com/v2"), DigitalOceanApi::new);
 
     private static final DnsProviderProblems PROVIDER = DnsProviderProblems.of(ADAPTER.provider());
     private static final int TTL = 60;
     private static final int PAGE_SIZE = 200;
-    private final RestClient rest;
-
-    DigitalOceanApi(RestClient rest) {
-        this.rest = rest;
-    }
 
     private record TxtRecord(String id, String value) {}
 

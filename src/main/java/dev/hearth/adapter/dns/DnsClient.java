@@ -23,18 +23,14 @@ import org.xbill.DNS.TextParseException;
 /**
  * Sends one query to one server over UDP. It retries after a timeout and falls back to TCP if the response is
  * truncated.
+ *
+ * @param timeout the timeout of each attempt
  */
-final class DnsClient {
+record DnsClient(Duration timeout) {
     /** The largest payload that avoids fragmentation on any network (dnsflagday.net/2020). */
     private static final int EDNS_PAYLOAD_SIZE = 1232;
 
     private static final int MAX_ATTEMPTS = 2;
-    private final Duration timeout;
-
-    /** @param timeout the timeout of each attempt */
-    DnsClient(Duration timeout) {
-        this.timeout = timeout;
-    }
 
     Message query(InetSocketAddress server, Name name, int type, boolean recursion)
             throws IOException, InterruptedException {

@@ -17,7 +17,6 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.xbill.DNS.CAARecord;
@@ -58,9 +57,9 @@ public final class DnsJavaLookup implements DnsLookup {
         Name name = DnsClient.parseName(zone);
         ZoneCut closest = delegationWalker.walk(name).getLast();
         if (!closest.zone().equals(name)) {
-            throw Problem.blocking(
-                            ProblemCode.DNS_NOT_DELEGATED,
-                            Map.of("zone", zone, "found", DnsClient.withoutTrailingDot(closest.zone())))
+            throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED)
+                    .withArg("zone", zone)
+                    .withArg("found", DnsClient.withoutTrailingDot(closest.zone()))
                     .asException();
         }
         return closest.servers();

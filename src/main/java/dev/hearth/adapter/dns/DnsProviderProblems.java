@@ -100,10 +100,9 @@ record DnsProviderProblems(String title, String credentialsUrl) {
     static ProblemException failed(String server, Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLException) {
-                return new ProblemException(
-                        Problem.blocking(ProblemCode.DNS_TLS, Map.of("server", server))
-                                .withDetail(describe(cause)),
-                        thrown);
+                return Problem.blocking(ProblemCode.DNS_TLS, Map.of("server", server))
+                        .withDetail(describe(cause))
+                        .asException(thrown);
             }
         }
         return new ProblemException(unreachable(server, describe(rootIoCause(thrown))), thrown);

@@ -6,10 +6,9 @@ import dev.hearth.domain.problem.ProblemException;
 import java.time.Duration;
 
 /** Retries a rate-limited request after the delay that the provider asks for. Fails instead if the delay is long. */
-final class RateLimitRetry {
+record RateLimitRetry(Sleeper sleeper) {
     private static final int MAX_ATTEMPTS = 5;
     private static final Duration MAX_DELAY = Duration.ofSeconds(20);
-    private final Sleeper sleeper;
 
     /** Waits between attempts. */
     @FunctionalInterface
@@ -20,10 +19,6 @@ final class RateLimitRetry {
     @FunctionalInterface
     interface Call<T> {
         T run() throws ProblemException, InterruptedException;
-    }
-
-    RateLimitRetry(Sleeper sleeper) {
-        this.sleeper = sleeper;
     }
 
     static RateLimitRetry withRealSleep() {

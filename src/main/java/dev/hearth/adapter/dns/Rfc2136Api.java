@@ -204,7 +204,7 @@ final class Rfc2136Api implements DnsApi {
             case Rcode.BADTIME ->
                 throw Problem.blocking(ProblemCode.DNS_CLOCK)
                         .withArg("provider", server)
-                        .withArg("found", Instant.now().toString())
+                        .withArg("found", Instant.now())
                         .withArg("required", serverTime(signature))
                         .withDetail("BADTIME")
                         .asException();

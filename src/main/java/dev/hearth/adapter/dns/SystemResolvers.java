@@ -14,15 +14,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Queries the workstation's configured resolvers in turn until one responds. */
-final class SystemResolvers {
-    private final DnsClientConfig config;
-    private final DnsClient client;
-
-    SystemResolvers(DnsClientConfig config, DnsClient client) {
-        this.config = config;
-        this.client = client;
-    }
-
+record SystemResolvers(DnsClientConfig config, DnsClient client) {
     /** Returns the first usable response, or empty if there is none. NXDOMAIN counts as usable. */
     Optional<Message> query(Name name, int type) throws InterruptedException {
         for (InetSocketAddress server : config.resolvers().get()) {

@@ -9,7 +9,6 @@ import org.eclipse.jgit.transport.Transport;
 
 /** A method of authenticating to a Git server. */
 interface GitAuthentication {
-    /** Configures the transport with the credentials. */
     void configure(Transport transport) throws ProblemException;
 
     Optional<String> publicKey() throws ProblemException;

@@ -81,11 +81,7 @@ record GitCommitFiles(Repository repository) {
                 : new String(reader.open(file).getCachedBytes(), StandardCharsets.UTF_8);
     }
 
-    /**
-     * Creates a commit.
-     *
-     * @return the new commit, or empty if its tree would equal the parent's
-     */
+    /** @return the new commit, or empty if its tree would equal the parent's */
     Optional<ObjectId> commit(@Nullable ObjectId parent, Map<String, String> put, List<String> remove, String message)
             throws IOException {
         try (ObjectInserter inserter = repository.newObjectInserter();

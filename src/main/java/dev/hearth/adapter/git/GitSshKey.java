@@ -141,9 +141,9 @@ final class GitSshKey {
     }
 
     private ProblemException unreadable(Exception e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", path().toString()))
-                        .withDetail(e.toString()),
-                e);
+        return Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE)
+                .withArg("path", path())
+                .withDetail(e.toString())
+                .asException(e);
     }
 }

@@ -54,10 +54,8 @@ final class HttpsGitAuthentication implements GitAuthentication {
     @Override
     public Map<String, String> problemArgs() {
         return Map.of(
-                "host",
-                Objects.requireNonNullElse(URI.create(target.url()).getHost(), target.url()),
-                "credential",
-                target.user());
+                "host", Objects.requireNonNullElse(URI.create(target.url()).getHost(), target.url()),
+                "credential", target.user());
     }
 
     private Secret token() throws ProblemException {

@@ -136,10 +136,10 @@ final class LocalGitRemote implements GitRemote {
         try (Repository repository = open()) {
             return action.run(repository);
         } catch (IOException | GitAPIException | ConfigInvalidException | RuntimeException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.GIT_FOLDER, Map.of("path", folder.toString()))
-                            .withDetail(String.valueOf(e.getMessage())),
-                    e);
+            throw Problem.blocking(ProblemCode.GIT_FOLDER)
+                    .withArg("path", folder)
+                    .withDetail(String.valueOf(e.getMessage()))
+                    .asException(e);
         }
     }
 

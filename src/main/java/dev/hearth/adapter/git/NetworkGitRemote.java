@@ -7,6 +7,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.GitRemote;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -270,10 +271,7 @@ final class NetworkGitRemote implements GitRemote {
         try {
             FileUtils.delete(cacheFolder.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING | FileUtils.RETRY);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", cacheFolder.toString()))
-                            .withDetail(e.toString()),
-                    e);
+            throw FileErrors.unwritable(cacheFolder, e);
         }
     }
 

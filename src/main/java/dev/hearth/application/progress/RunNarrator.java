@@ -53,11 +53,7 @@ public record RunNarrator(RunSummary summary, Texts texts) {
                     ? ""
                     : texts.get(
                             "result.k3s.partial",
-                            Map.of(
-                                    "joined",
-                                    String.valueOf(joined),
-                                    "count",
-                                    String.valueOf(spec().nodes().size())));
+                            Map.of("joined", joined, "count", spec().nodes().size()));
         }
         return state == ProgressState.FAILED
                 ? summary.mostRelevantStep(section.steps()).map(this::stepTitle).orElse("")
@@ -173,8 +169,7 @@ public record RunNarrator(RunSummary summary, Texts texts) {
     public String timeLeft() {
         return summary.timeLeft()
                 .map(left -> texts.get(
-                        "run.remaining",
-                        Map.of("minutes", String.valueOf(left.plusSeconds(30).toMinutes()))))
+                        "run.remaining", Map.of("minutes", left.plusSeconds(30).toMinutes())))
                 .orElse("");
     }
 

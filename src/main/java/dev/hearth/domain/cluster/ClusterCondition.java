@@ -61,7 +61,7 @@ public record ClusterCondition(Problem problem, Action action, String node) {
         boolean lastSpare = node.role() == NodeRole.SERVER && health.remainingFaultTolerance() == 0;
         Problem outage = cause.withArg("impact", lastSpare ? "@health.impact.quorum" : "@health.impact.pods");
         return node.offlineFor()
-                .map(time -> outage.withArg("code", "offline-for").withArg("seconds", String.valueOf(time.toSeconds())))
+                .map(time -> outage.withArg("code", "offline-for").withArg("seconds", time.toSeconds()))
                 .orElseGet(() -> outage.withArg("code", "offline"));
     }
 

@@ -52,10 +52,7 @@ public record ApplicationStatus(LiveObject application) {
     }
 
     boolean isSyncing() {
-        return application
-                .text("status", "operationState", "phase")
-                .filter("Running"::equals)
-                .isPresent();
+        return application.textOrEmpty("status", "operationState", "phase").equals("Running");
     }
 
     String health() {
@@ -63,7 +60,7 @@ public record ApplicationStatus(LiveObject application) {
     }
 
     public String revision() {
-        return application.text("status", "sync", "revision").orElse("");
+        return application.textOrEmpty("status", "sync", "revision");
     }
 
     /** Returns the OutOfSync objects, except the given ones. */
@@ -72,33 +69,33 @@ public record ApplicationStatus(LiveObject application) {
                 .filter(each -> each.text("status").filter(SYNCED::equals).isEmpty()
                         && each.text("requiresPruning").filter("true"::equals).isEmpty())
                 .filter(each -> userModified.stream().noneMatch(ref -> matches(ref, toRef(each))))
-                .map(each -> each.text("kind").orElse("") + " "
+                .map(each -> each.textOrEmpty("kind") + " "
                         + each.text("namespace")
                                 .map(namespace -> namespace + "/")
-                                .orElse("") + each.text("name").orElse(""))
+                                .orElse("") + each.textOrEmpty("name"))
                 .toList();
     }
 
     /** Returns the message of the first error condition. */
     Optional<String> findError() {
-        return findErrorCondition().map(error -> error.text("message").orElse(""));
+        return findErrorCondition().map(error -> error.textOrEmpty("message"));
     }
 
     /** Returns the error, such as a ComparisonError or SyncError, that keeps the Application from being Synced. */
     public Optional<Problem> findSyncFailure() {
-        if (application.text("status", "sync", "status").filter(SYNCED::equals).isPresent()) {
+        if (application.textOrEmpty("status", "sync", "status").equals(SYNCED)) {
             return Optional.empty();
         }
         return findErrorCondition()
                 .map(error -> Problem.warning(ProblemCode.APPLICATION_SYNC_FAILED)
                         .withArg("name", name())
-                        .withArg("reason", error.text("type").orElse(""))
-                        .withDetail(error.text("message").orElse("")));
+                        .withArg("reason", error.textOrEmpty("type"))
+                        .withDetail(error.textOrEmpty("message")));
     }
 
     private Optional<LiveObject> findErrorCondition() {
         return application.items("status", "conditions").stream()
-                .filter(each -> each.text("type").orElse("").endsWith("Error"))
+                .filter(each -> each.textOrEmpty("type").endsWith("Error"))
                 .findFirst();
     }
 
@@ -134,9 +131,9 @@ public record ApplicationStatus(LiveObject application) {
         String group = resource.text("group").map(name -> name + "/").orElse("");
         return new ObjectRef(
                 group + resource.text("version").orElse("v1"),
-                resource.text("kind").orElse(""),
-                resource.text("namespace").orElse(""),
-                resource.text("name").orElse(""));
+                resource.textOrEmpty("kind"),
+                resource.textOrEmpty("namespace"),
+                resource.textOrEmpty("name"));
     }
 
     /** Compares two references. An object in the repository may omit its namespace and inherit the Application's. */

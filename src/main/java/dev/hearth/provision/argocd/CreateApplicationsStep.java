@@ -203,8 +203,7 @@ record CreateApplicationsStep(StepInfo info, GitTreeBuilder treeBuilder) impleme
                         .withDetail(message));
         return comparisonError.or(() -> status.outOfSyncObjects(userModified).isEmpty()
                 ? Optional.empty()
-                : Optional.of(Problem.blocking(
-                        ProblemCode.ARGO_OUT_OF_SYNC,
-                        Map.of("objects", String.join(", ", status.outOfSyncObjects(userModified))))));
+                : Optional.of(Problem.blocking(ProblemCode.ARGO_OUT_OF_SYNC)
+                        .withArg("objects", status.outOfSyncObjects(userModified))));
     }
 }

@@ -26,11 +26,7 @@ record CustomizedFiles(GitRemote git, String branch, Map<String, String> files, 
     /** The comment with which the user resolves all conflicts in a file in favour of its own values. */
     private static final String KEEP_MARKER = "# hearth: keep";
 
-    /**
-     * The result of a merge.
-     *
-     * @param conflict present if the file must not be written
-     */
+    /** @param conflict present if the file must not be written */
     record Result(ManifestMerge merge, Optional<Problem> conflict) {}
 
     /**

@@ -19,7 +19,6 @@ import dev.hearth.provision.context.ClusterDetectionResult;
 import dev.hearth.provision.step.ObjectChanges;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -76,7 +75,7 @@ record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements 
             List<String> restarted = snapshot.findRestarted(PodRestartSnapshot.capture(api, namespaces(tree)));
             if (!restarted.isEmpty()) {
                 return new ProbeResult.Impossible(
-                        Problem.blocking(ProblemCode.ARGO_RESTARTED, Map.of("pods", String.join(", ", restarted))));
+                        Problem.blocking(ProblemCode.ARGO_RESTARTED).withArg("pods", restarted));
             }
         }
         return waiting.isEmpty()

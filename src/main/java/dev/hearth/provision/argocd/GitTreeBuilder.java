@@ -118,7 +118,8 @@ final class GitTreeBuilder {
         // A cluster that has ignored subfolders so far must not start to deploy what they contain.
         boolean recurse = api.objects()
                 .get(ArgoCdManifests.application(GitOpsLayout.ROOT))
-                .map(root -> root.text("spec", "source", "directory", "recurse").equals(Optional.of("true")))
+                .map(root -> root.textOrEmpty("spec", "source", "directory", "recurse")
+                        .equals("true"))
                 .orElse(true);
         return new GitOpsLayout(repository.url(), repository.branch(), parts, recurse);
     }

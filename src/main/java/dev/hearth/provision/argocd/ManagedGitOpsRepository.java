@@ -21,15 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Commits plan changes to the repository that Hearth wrote earlier. The user's edits are kept. */
-final class ManagedGitOpsRepository implements GitOpsRepository {
-    private final PlannedGitRepository repository;
-    private final String cluster;
-
-    ManagedGitOpsRepository(PlannedGitRepository repository, String cluster) {
-        this.repository = repository;
-        this.cluster = cluster;
-    }
-
+record ManagedGitOpsRepository(PlannedGitRepository repository, String cluster) implements GitOpsRepository {
     @Override
     public Map<ObjectRef, FileState> statesForUpdate(List<TrackedObject> objects)
             throws ProblemException, InterruptedException {

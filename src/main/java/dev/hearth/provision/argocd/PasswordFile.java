@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
-import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.support.AtomicFile;
+import dev.hearth.support.FileErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,7 +21,6 @@ public record PasswordFile(Path path) {
         return new PasswordFile(folder.resolve("argocd-admin-password"));
     }
 
-    /** Returns the file for the password of the Traefik dashboard. */
     public static PasswordFile ofTraefik(Path folder) {
         return new PasswordFile(folder.resolve("traefik-dashboard-password"));
     }
@@ -57,9 +54,6 @@ public record PasswordFile(Path path) {
     }
 
     private ProblemException storageFailure(IOException e) {
-        return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                        .withDetail(e.toString()),
-                e);
+        return FileErrors.unwritable(path, e);
     }
 }

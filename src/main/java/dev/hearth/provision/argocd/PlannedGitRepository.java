@@ -39,14 +39,10 @@ public record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path 
     Map<String, Secret> credentialForArgoCd() throws ProblemException {
         if (target instanceof GitTarget.Https https && https.readCredential() != null) {
             return Map.of(
-                    "type",
-                    Secret.of("git"),
-                    "url",
-                    Secret.of(https.url()),
-                    "username",
-                    Secret.of(https.user()),
-                    "password",
-                    readToken(https.readCredential()));
+                    "type", Secret.of("git"),
+                    "url", Secret.of(https.url()),
+                    "username", Secret.of(https.user()),
+                    "password", readToken(https.readCredential()));
         }
         try (GitRemote remote = git.open(withReadKey().orElse(target), folder)) {
             return remote.readCredential();

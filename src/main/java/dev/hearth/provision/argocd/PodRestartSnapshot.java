@@ -62,8 +62,7 @@ record PodRestartSnapshot(SortedMap<String, String> pods) {
         api.objects()
                 .get(CONFIG_MAP)
                 .ifPresent(configMap -> configMap
-                        .text("data", KEY)
-                        .orElse("")
+                        .textOrEmpty("data", KEY)
                         .lines()
                         .filter(line -> line.contains(" "))
                         .forEach(line ->

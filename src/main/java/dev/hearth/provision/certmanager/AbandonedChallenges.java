@@ -76,6 +76,6 @@ final class AbandonedChallenges {
     }
 
     private static String issuerName(LiveObject challenge) {
-        return challenge.text("spec", "issuerRef", "name").orElse("");
+        return challenge.textOrEmpty("spec", "issuerRef", "name");
     }
 }

@@ -176,10 +176,8 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
             case ACME_ACCOUNT, ACME_BUSY, ACME_TLS, ACME_UNREACHABLE -> Map.of("server", server);
             case CERTIFICATE_CREDENTIAL_ABSENT ->
                 Map.of(
-                        "object",
-                        AcmeIssuerManifests.CREDENTIAL.toString(),
-                        "key",
-                        AcmeIssuerManifests.credentialKey(acme.provider()));
+                        "object", AcmeIssuerManifests.CREDENTIAL.toString(),
+                        "key", AcmeIssuerManifests.credentialKey(acme.provider()));
             case DNS_CAA_FORBIDS -> Map.of("domain", domain, "authority", server, "found", message);
             case DNS_SELF_CHECK_UNREACHABLE -> Map.of("server", extract(SELF_CHECK_UNREACHABLE, message, "-"));
             case CERTIFICATE_CLOCK -> Map.of("provider", acme.provider().title());
@@ -187,20 +185,14 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
             case DNS_REJECTED -> Map.of("provider", acme.provider().title(), "name", challengeName());
             case DNS_CREDENTIAL_FORBIDDEN ->
                 Map.of(
-                        "provider",
-                        acme.provider().title(),
-                        "page",
-                        acme.provider().credentialsUrl(),
-                        "permission",
-                        extract(DENIED_ACTION, message, requiredPermissions()));
+                        "provider", acme.provider().title(),
+                        "page", acme.provider().credentialsUrl(),
+                        "permission", extract(DENIED_ACTION, message, requiredPermissions()));
             case DNS_CREDENTIAL_IP_FILTER ->
                 Map.of(
-                        "provider",
-                        acme.provider().title(),
-                        "page",
-                        acme.provider().credentialsUrl(),
-                        "address",
-                        extract(DnsProvider.Cloudflare.IP_FILTER_ERROR, message, "-"));
+                        "provider", acme.provider().title(),
+                        "page", acme.provider().credentialsUrl(),
+                        "address", extract(DnsProvider.Cloudflare.IP_FILTER_ERROR, message, "-"));
             case DNS_ZONE_MISSING ->
                 Map.of(
                         "provider",
@@ -214,21 +206,14 @@ record AcmeErrorClassifier(String domain, Acme acme, String server) {
             default ->
                 acme.provider() instanceof DnsProvider.Rfc2136 rfc2136
                         ? Map.of(
-                                "server",
-                                rfc2136.server(),
-                                "key",
-                                rfc2136.keyName(),
-                                "algorithm",
-                                rfc2136.algorithm().dnsName(),
-                                "name",
-                                challengeName())
+                                "server", rfc2136.server(),
+                                "key", rfc2136.keyName(),
+                                "algorithm", rfc2136.algorithm().dnsName(),
+                                "name", challengeName())
                         : Map.of(
-                                "provider",
-                                acme.provider().title(),
-                                "page",
-                                acme.provider().credentialsUrl(),
-                                "credential",
-                                credentialLabel());
+                                "provider", acme.provider().title(),
+                                "page", acme.provider().credentialsUrl(),
+                                "credential", credentialLabel());
         };
     }
 

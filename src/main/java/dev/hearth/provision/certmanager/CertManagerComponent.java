@@ -96,12 +96,12 @@ public final class CertManagerComponent implements Component {
                 .ifPresent(
                         ready -> problems.add(wildcardNotReady(ready.reason()).withDetail(ready.message())));
         Optional<LocalDate> overdue = OverdueRenewalCheck.findExpiryIfOverdue(certificate, context.now());
-        overdue.ifPresent(expiry ->
-                problems.add(Problem.warning(ProblemCode.WILDCARD_RENEWAL_OVERDUE, Map.of("date", expiry.toString()))
-                        .withDetail(certificate
-                                .condition("Issuing")
-                                .map(LiveObject.Condition::message)
-                                .orElse(""))));
+        overdue.ifPresent(expiry -> problems.add(Problem.warning(ProblemCode.WILDCARD_RENEWAL_OVERDUE)
+                .withArg("date", expiry)
+                .withDetail(certificate
+                        .condition("Issuing")
+                        .map(LiveObject.Condition::message)
+                        .orElse(""))));
         LocalizableMessage validity = certificate
                 .text("status", "notAfter")
                 .map(notAfter ->

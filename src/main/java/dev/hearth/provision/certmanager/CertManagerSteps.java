@@ -52,11 +52,7 @@ public final class CertManagerSteps {
 
     private CertManagerSteps() {}
 
-    /**
-     * Returns the steps.
-     *
-     * @param after the recommended-order edges to the preceding component
-     */
+    /** @param after the recommended-order edges to the preceding component */
     static List<Step> steps(
             ClusterSpec spec,
             PlatformSpec platform,
@@ -280,9 +276,8 @@ public final class CertManagerSteps {
                 objects.get(PrivateCaManifests.CERTIFICATE).flatMap(found -> found.text("spec", "commonName"));
         if (commonName.isEmpty()) {
             commonName = objects.get(PrivateCaManifests.SECRET)
-                    .map(found -> found.text(
-                                    "metadata", "annotations", CertManagerManifests.ANNOTATION_PREFIX + "common-name")
-                            .orElse(""));
+                    .map(found -> found.textOrEmpty(
+                            "metadata", "annotations", CertManagerManifests.ANNOTATION_PREFIX + "common-name"));
         }
         return commonName
                 .filter(name -> !PrivateCaManifests.isConstrained(name))

@@ -153,8 +153,7 @@ record CertificateIssuanceStatus(
     }
 
     private static LocalizableMessage describeChallenge(LiveObject challenge) {
-        String wildcard =
-                challenge.text("spec", "wildcard").filter("true"::equals).isPresent() ? "*." : "";
+        String wildcard = challenge.textOrEmpty("spec", "wildcard").equals("true") ? "*." : "";
         return LocalizableMessage.join(
                 ": ",
                 LocalizableMessage.words(
@@ -165,16 +164,16 @@ record CertificateIssuanceStatus(
     }
 
     private static String dnsName(LiveObject challenge) {
-        return challenge.text("spec", "dnsName").orElse("");
+        return challenge.textOrEmpty("spec", "dnsName");
     }
 
     private static boolean isPresented(LiveObject challenge) {
-        return challenge.text("status", "presented").filter("true"::equals).isPresent();
+        return challenge.textOrEmpty("status", "presented").equals("true");
     }
 
     /** The DNS record of a valid challenge has already been removed. */
     private static boolean isValid(LiveObject challenge) {
-        return challenge.text("status", "state").filter("valid"::equals).isPresent();
+        return challenge.textOrEmpty("status", "state").equals("valid");
     }
 
     private static boolean hasFailed(LiveObject object) {
@@ -182,7 +181,7 @@ record CertificateIssuanceStatus(
     }
 
     private static String reason(LiveObject object) {
-        return object.text("status", "reason").orElse("");
+        return object.textOrEmpty("status", "reason");
     }
 
     private static LocalizableMessage state(LiveObject object) {
@@ -201,7 +200,7 @@ record CertificateIssuanceStatus(
     private static List<String> findWarnings(List<LiveObject> challenges, List<LiveObject> events) {
         Set<String> uids = challenges.stream().map(LiveObject::uid).collect(Collectors.toSet());
         return events.stream()
-                .filter(event -> event.text("type").filter("Warning"::equals).isPresent()
+                .filter(event -> event.textOrEmpty("type").equals("Warning")
                         && event.text("involvedObject", "uid")
                                 .filter(uids::contains)
                                 .isPresent())

@@ -26,17 +26,11 @@ import java.util.Properties;
 /**
  * Stores the last successful DNS credential test in a file. The credential is recorded as 64 bits of a salted SHA-256,
  * which is enough to detect a change but useless for recovering a random secret.
+ *
+ * @param account the domain and provider settings, without the secret
  */
-final class DnsTestResultStore {
+record DnsTestResultStore(Path file, String account) {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private final Path file;
-    private final String account;
-
-    /** @param account the domain and provider settings, without the secret */
-    DnsTestResultStore(Path file, String account) {
-        this.file = file;
-        this.account = account;
-    }
 
     record TestResult(LocalizableMessage evidence, boolean usePublicResolvers) {}
 
@@ -75,25 +69,20 @@ final class DnsTestResultStore {
         String salt = HexFormat.of().formatHex(random);
         Properties properties = new Properties();
         properties.putAll(Map.of(
-                "account",
-                account,
-                "salt",
-                salt,
-                "credential",
-                fingerprint(salt, credential),
-                "servers",
-                result.propagationTimes(),
-                "asks-world",
-                Boolean.toString(result.needsPublicResolvers())));
+                "account", account,
+                "salt", salt,
+                "credential", fingerprint(salt, credential),
+                "servers", result.propagationTimes(),
+                "asks-world", Boolean.toString(result.needsPublicResolvers())));
         StringWriter text = new StringWriter();
         try {
             properties.store(text, null);
             AtomicFile.replace(file, text.toString().getBytes(StandardCharsets.UTF_8), AtomicFile::restrictToOwner);
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                            .withDetail(e.getClass().getSimpleName()),
-                    e);
+            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE)
+                    .withArg("path", file)
+                    .withDetail(e.getClass().getSimpleName())
+                    .asException(e);
         }
     }
 

@@ -65,8 +65,7 @@ final class TerminatingChallenges {
 
     private static List<String> reasons(List<LiveObject> challenges) {
         return challenges.stream()
-                .map(challenge ->
-                        challenge.uid() + challenge.text("status", "reason").orElse(""))
+                .map(challenge -> challenge.uid() + challenge.textOrEmpty("status", "reason"))
                 .toList();
     }
 }

@@ -31,7 +31,6 @@ import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -152,8 +151,7 @@ final class TestDnsCredentialStep implements Step {
     }
 
     private Problem missingCredential() {
-        return Problem.blocking(
-                ProblemCode.DNS_CREDENTIAL_MISSING,
-                Map.of("provider", acme.provider().id()));
+        return Problem.blocking(ProblemCode.DNS_CREDENTIAL_MISSING)
+                .withArg("provider", acme.provider().id());
     }
 }

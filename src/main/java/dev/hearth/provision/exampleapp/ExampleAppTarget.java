@@ -74,9 +74,9 @@ record ExampleAppTarget(ClusterSpec spec, PlatformSpec platform, PlannedGitRepos
     }
 
     Problem notSyncingProblem() {
-        return Problem.blocking(
-                ProblemCode.ROOT_APPLICATION_NOT_SYNCING,
-                Map.of("url", repository.url(), "branch", repository.branch()));
+        return Problem.blocking(ProblemCode.ROOT_APPLICATION_NOT_SYNCING)
+                .withArg("url", repository.url())
+                .withArg("branch", repository.branch());
     }
 
     static StepInfo stepInfo(StepId id, Duration timeout, Duration expected, Object pollTarget, Edge edge) {

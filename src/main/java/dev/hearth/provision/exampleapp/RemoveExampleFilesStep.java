@@ -50,9 +50,9 @@ record RemoveExampleFilesStep(ExampleAppTarget target) implements Step {
         target.call(context, api -> api.objects().list("v1", "PersistentVolumeClaim", ExampleAppManifests.NAME, ""))
                 .forEach(claim -> additions.add(claim.ref().toString()));
         if (!additions.isEmpty()) {
-            return new ProbeResult.Impossible(Problem.blocking(
-                    ProblemCode.EXAMPLE_APP_EXTENDED,
-                    Map.of("found", String.join(", ", additions), "namespace", ExampleAppManifests.NAME)));
+            return new ProbeResult.Impossible(Problem.blocking(ProblemCode.EXAMPLE_APP_EXTENDED)
+                    .withArg("found", additions)
+                    .withArg("namespace", ExampleAppManifests.NAME));
         }
         return files.isEmpty()
                 ? ProbeResult.satisfied(MessageKey.EXAMPLE_REMOVED.of(ExampleAppManifests.FOLDER))

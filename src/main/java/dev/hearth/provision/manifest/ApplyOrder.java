@@ -15,24 +15,15 @@ import java.util.stream.Collectors;
 final class ApplyOrder {
     private static final int DEFAULT_GROUP = 1;
     private static final Map<String, Integer> GROUPS = Map.of(
-            "Namespace",
-            0,
-            "CustomResourceDefinition",
-            0,
-            "Deployment",
-            2,
-            "StatefulSet",
-            2,
-            "DaemonSet",
-            2,
-            "Job",
-            2,
-            "ValidatingWebhookConfiguration",
-            3,
-            "MutatingWebhookConfiguration",
-            3,
-            "APIService",
-            3);
+            "Namespace", 0,
+            "CustomResourceDefinition", 0,
+            "Deployment", 2,
+            "StatefulSet", 2,
+            "DaemonSet", 2,
+            "Job", 2,
+            "ValidatingWebhookConfiguration", 3,
+            "MutatingWebhookConfiguration", 3,
+            "APIService", 3);
 
     private ApplyOrder() {}
 

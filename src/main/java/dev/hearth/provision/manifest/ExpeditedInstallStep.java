@@ -71,7 +71,7 @@ public final class ExpeditedInstallStep extends DelegatingStep implements GitMan
     }
 
     private static boolean isReady(LiveObject pod) {
-        return pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return pod.isConditionTrue("Ready");
     }
 
     private static void requestSync(KubernetesObjects objects, LiveObject pod, int round, StepContext context)

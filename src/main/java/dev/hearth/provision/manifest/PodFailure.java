@@ -79,9 +79,7 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
         for (String list : List.of("containers", "initContainers")) {
             String[] path = Stream.concat(Stream.of(spec), Stream.of(list)).toArray(String[]::new);
             object.items(path)
-                    .forEach(container -> images.put(
-                            container.text("name").orElse(""),
-                            container.text("image").orElse("")));
+                    .forEach(container -> images.put(container.textOrEmpty("name"), container.textOrEmpty("image")));
         }
         return images;
     }
@@ -103,8 +101,8 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
     }
 
     private static Optional<PodFailure> of(LiveObject pod, LiveObject container) {
-        String reason = container.text("state", "waiting", "reason").orElse("");
-        String message = container.text("state", "waiting", "message").orElse("");
+        String reason = container.textOrEmpty("state", "waiting", "reason");
+        String message = container.textOrEmpty("state", "waiting", "message");
         return switch (reason) {
             case "ErrImagePull", "ImagePullBackOff", "RegistryUnavailable", "InvalidImageName", "ErrImageNeverPull" ->
                 Optional.of(imagePullFailure(pod, container, reason, message));
@@ -120,7 +118,7 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
     }
 
     private static PodFailure imagePullFailure(LiveObject pod, LiveObject container, String reason, String message) {
-        return imagePullFailure(pod, container.text("image").orElse(""), reason, message);
+        return imagePullFailure(pod, container.textOrEmpty("image"), reason, message);
     }
 
     static PodFailure imagePullFailure(LiveObject pod, String image, String reason, String message) {
@@ -156,11 +154,11 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
     private static Problem crashProblem(LiveObject pod, LiveObject container, String reason, String message) {
         return Problem.blocking(ProblemCode.POD_CRASHES)
                 .withArg("pod", qualifiedName(pod))
-                .withArg("container", container.text("name").orElse(""))
+                .withArg("container", container.textOrEmpty("name"))
                 .withArg("namespace", pod.ref().namespace())
                 .withArg("name", pod.ref().name())
                 .withArg("reason", reason)
-                .withArg("restarts", String.valueOf(container.number("restartCount")))
+                .withArg("restarts", container.number("restartCount"))
                 .withDetail(message);
     }
 

@@ -56,11 +56,7 @@ public record PrunePlan(List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /**
-     * Plans the removal.
-     *
-     * @param obsolete the obsolete objects, in deletion order
-     */
+    /** @param obsolete the obsolete objects, in deletion order */
     public static PrunePlan of(List<ObjectRef> obsolete, KubernetesObjects objects, GitOpsRepository gitOps)
             throws ProblemException, InterruptedException {
         List<Row> rows = new ArrayList<>();
@@ -150,8 +146,7 @@ public record PrunePlan(List<Row> rows) {
                                     && each.text("name")
                                             .filter(row.ref().name()::equals)
                                             .isPresent()
-                                    && each.text("namespace")
-                                            .orElse("")
+                                    && each.textOrEmpty("namespace")
                                             .equals(row.ref().namespace()))
                     .filter(each ->
                             each.text("requiresPruning").filter("true"::equals).isEmpty())
@@ -169,10 +164,7 @@ public record PrunePlan(List<Row> rows) {
         return managers.isEmpty()
                 ? KubernetesApi.FIELD_MANAGER.equals(
                         object.stringMap("metadata", "labels").get("app.kubernetes.io/managed-by"))
-                : managers.stream()
-                        .anyMatch(each -> each.text("manager")
-                                .filter(KubernetesApi.FIELD_MANAGER::equals)
-                                .isPresent());
+                : managers.stream().anyMatch(each -> each.textOrEmpty("manager").equals(KubernetesApi.FIELD_MANAGER));
     }
 
     private static Optional<String> trackingApplication(LiveObject object, KubernetesObjects objects)

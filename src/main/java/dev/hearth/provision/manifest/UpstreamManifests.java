@@ -60,8 +60,6 @@ public final class UpstreamManifests {
     }
 
     /**
-     * Returns the manifests.
-     *
      * @param dependsOn every input other than the files, as a value whose string form describes it completely
      * @throws ProblemException as {@link #read}
      */
@@ -157,8 +155,6 @@ public final class UpstreamManifests {
     }
 
     /**
-     * Parses one file.
-     *
      * @throws ProblemException as {@link ArtifactRepository#fetch} if the file is not cached, or MANIFEST_UNREADABLE
      */
     public static List<Map<String, Object>> read(ArtifactRepository artifacts, ReleaseFile download)
@@ -172,11 +168,9 @@ public final class UpstreamManifests {
     }
 
     private static ProblemException unreadable(ReleaseFile download, Exception cause) {
-        return new ProblemException(
-                Problem.blocking(
-                                ProblemCode.MANIFEST_UNREADABLE, Map.of("file", download.name(), "url", download.url()))
-                        .withDetail(String.valueOf(cause.getMessage())),
-                cause);
+        return Problem.blocking(ProblemCode.MANIFEST_UNREADABLE, Map.of("file", download.name(), "url", download.url()))
+                .withDetail(String.valueOf(cause.getMessage()))
+                .asException(cause);
     }
 
     private static ArtifactRepository.CachedFile cachedOrFetch(ArtifactRepository artifacts, ReleaseFile download)

@@ -29,11 +29,7 @@ final class MetalLbSteps {
 
     private MetalLbSteps() {}
 
-    /**
-     * Returns the steps.
-     *
-     * @param after the recommended-order edges to earlier components
-     */
+    /** @param after the recommended-order edges to earlier components */
     static List<Step> steps(ClusterSpec spec, Releases releases, List<Edge> after, StepPorts ports) {
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).file("manifest"));

@@ -11,7 +11,6 @@ import dev.hearth.sealing.SealingCertificate;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds the certificate that kubeseal would fetch from the controller: that of the newest active key. */
@@ -30,9 +29,8 @@ public final class ActiveSealingCertificate {
                 .stream()
                 .flatMap(secret -> parse(secret).stream())
                 .max(Comparator.comparing(SealingCertificate::notBefore))
-                .orElseThrow(() -> Problem.blocking(
-                                ProblemCode.SEALING_CERTIFICATE_MISSING,
-                                Map.of("selector", SealedSecretsManifests.KEY_SELECTOR))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SEALING_CERTIFICATE_MISSING)
+                        .withArg("selector", SealedSecretsManifests.KEY_SELECTOR)
                         .asException());
     }
 

@@ -196,8 +196,7 @@ record InstallSealingKeyStep(
     }
 
     private static boolean isRunning(LiveObject pod) {
-        return pod.text("metadata", "deletionTimestamp").isEmpty()
-                && pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return pod.text("metadata", "deletionTimestamp").isEmpty() && pod.isConditionTrue("Ready");
     }
 
     /**

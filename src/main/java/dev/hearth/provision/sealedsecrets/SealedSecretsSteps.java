@@ -33,11 +33,7 @@ final class SealedSecretsSteps {
 
     private SealedSecretsSteps() {}
 
-    /**
-     * Returns the steps.
-     *
-     * @param after the recommended-order edges to the preceding component
-     */
+    /** @param after the recommended-order edges to the preceding component */
     static List<Step> steps(
             ClusterSpec spec,
             PlatformSpec platform,

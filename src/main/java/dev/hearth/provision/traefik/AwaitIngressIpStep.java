@@ -88,11 +88,9 @@ record AwaitIngressIpStep(StepInfo info, ClusterSpec spec, StepPorts ports) impl
     /** Returns the last warning event, in which MetalLB explains why it assigns no address. */
     private static String lastWarning(KubernetesObjects objects) throws ProblemException, InterruptedException {
         return objects.list("v1", "Event", TraefikManifests.NAMESPACE, "").stream()
-                .filter(event -> event.text("involvedObject", "kind")
-                                .filter("Service"::equals)
-                                .isPresent()
-                        && event.text("type").filter("Warning"::equals).isPresent())
-                .map(event -> event.text("message").orElse(""))
+                .filter(event -> event.textOrEmpty("involvedObject", "kind").equals("Service")
+                        && event.textOrEmpty("type").equals("Warning"))
+                .map(event -> event.textOrEmpty("message"))
                 .reduce((first, last) -> last)
                 .orElse("");
     }

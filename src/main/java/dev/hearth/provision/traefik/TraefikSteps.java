@@ -31,11 +31,7 @@ final class TraefikSteps {
 
     private TraefikSteps() {}
 
-    /**
-     * Returns the steps.
-     *
-     * @param after the recommended-order edges to the preceding component
-     */
+    /** @param after the recommended-order edges to the preceding component */
     static List<Step> steps(
             ClusterSpec spec,
             PlatformSpec platform,

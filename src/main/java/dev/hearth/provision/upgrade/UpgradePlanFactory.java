@@ -28,11 +28,7 @@ public final class UpgradePlanFactory {
 
     private UpgradePlanFactory() {}
 
-    /**
-     * Returns the plan.
-     *
-     * @param repair the repair plan for the new component versions, which installs them; empty to upgrade only k3s
-     */
+    /** @param repair the repair plan for the new component versions, which installs them; empty to upgrade only k3s */
     public static Plan plan(ClusterSpec spec, UpgradeTarget target, Optional<Plan> repair, StepPorts ports) {
         String version = target.k3s().version();
         List<NodeSpec> order =

@@ -107,26 +107,17 @@ record SimulatedAcmeOrder(ObjectRef certificate, String uid, String domain) {
         };
         ObjectRef ref = ref(kind);
         return YamlDocuments.toManifest(Map.of(
-                "apiVersion",
-                ref.apiVersion(),
-                "kind",
-                kind,
+                "apiVersion", ref.apiVersion(),
+                "kind", kind,
                 "metadata",
-                Map.of(
-                        "name",
-                        ref.name(),
-                        "namespace",
-                        ref.namespace(),
-                        "uid",
-                        objectUid,
-                        "creationTimestamp",
-                        created.toString(),
-                        "ownerReferences",
-                        List.of(Map.of("uid", owner))),
-                "spec",
-                spec,
-                "status",
-                status));
+                        Map.of(
+                                "name", ref.name(),
+                                "namespace", ref.namespace(),
+                                "uid", objectUid,
+                                "creationTimestamp", created.toString(),
+                                "ownerReferences", List.of(Map.of("uid", owner))),
+                "spec", spec,
+                "status", status));
     }
 
     private ObjectRef ref(String kind) {

@@ -114,14 +114,10 @@ final class SimulatedArgoCd {
                             files.stream().map(this::resourceStatus).toList();
                     boolean syncedStates = files.stream().allMatch(this::isSynced);
                     return Map.of(
-                            "sync",
-                            Map.of("status", syncedStates ? "Synced" : "OutOfSync", "revision", head.commit()),
-                            "health",
-                            Map.of("status", "Healthy"),
-                            "resources",
-                            resources,
-                            "reconciledAt",
-                            now.toString());
+                            "sync", Map.of("status", syncedStates ? "Synced" : "OutOfSync", "revision", head.commit()),
+                            "health", Map.of("status", "Healthy"),
+                            "resources", resources,
+                            "reconciledAt", now.toString());
                 });
     }
 
@@ -138,8 +134,8 @@ final class SimulatedArgoCd {
      * that of another Application, is OutOfSync for that reason alone.
      */
     private List<KubernetesManifest> withTrackingIds(LiveObject application, SimulatedGitRepository.Head head) {
-        String namespace = application.text("spec", "destination", "namespace").orElse("");
-        String location = application.text("spec", "source", "path").orElse("") + " " + namespace;
+        String namespace = application.textOrEmpty("spec", "destination", "namespace");
+        String location = application.textOrEmpty("spec", "source", "path") + " " + namespace;
         return sourceCache
                 .compute(
                         application.ref().name(),
@@ -172,7 +168,7 @@ final class SimulatedArgoCd {
     }
 
     private static List<KubernetesManifest> readManifests(LiveObject application, SimulatedGitRepository.Head head) {
-        String folder = application.text("spec", "source", "path").orElse("") + "/";
+        String folder = application.textOrEmpty("spec", "source", "path") + "/";
         return head.files().entrySet().stream()
                 .filter(file ->
                         file.getKey().startsWith(folder) && file.getKey().endsWith(".yaml"))
@@ -195,13 +191,9 @@ final class SimulatedArgoCd {
     private Map<String, Object> resourceStatus(KubernetesManifest file) {
         ObjectRef ref = file.ref();
         return Map.of(
-                "kind",
-                ref.kind(),
-                "namespace",
-                ref.namespace(),
-                "name",
-                ref.name(),
-                "status",
-                isSynced(file) ? "Synced" : "OutOfSync");
+                "kind", ref.kind(),
+                "namespace", ref.namespace(),
+                "name", ref.name(),
+                "status", isSynced(file) ? "Synced" : "OutOfSync");
     }
 }

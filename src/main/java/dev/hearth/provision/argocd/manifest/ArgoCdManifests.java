@@ -103,16 +103,14 @@ public final class ArgoCdManifests {
                         "ConfigMap",
                         "metadata",
                         CustomResources.orderedMap(
-                                "name",
-                                TLS_CERTS_CONFIG_MAP.name(),
-                                "namespace",
-                                NAMESPACE,
+                                "name", TLS_CERTS_CONFIG_MAP.name(),
+                                "namespace", NAMESPACE,
                                 "labels",
-                                CustomResources.orderedMap(
-                                        "app.kubernetes.io/name",
-                                        TLS_CERTS_CONFIG_MAP.name(),
-                                        "app.kubernetes.io/part-of",
-                                        "argocd")),
+                                        CustomResources.orderedMap(
+                                                "app.kubernetes.io/name",
+                                                TLS_CERTS_CONFIG_MAP.name(),
+                                                "app.kubernetes.io/part-of",
+                                                "argocd")),
                         "data",
                         CustomResources.orderedMap(https.host(), https.ca()))))
                 : Optional.empty();
@@ -141,7 +139,6 @@ public final class ArgoCdManifests {
         return List.copyOf(manifests);
     }
 
-    /** Returns whether Argo CD tracks objects of this kind. */
     public static boolean isTracked(ObjectRef ref) {
         return !EXCLUDED_KINDS.contains(ref.kind());
     }

@@ -112,8 +112,6 @@ public record GitOpsLayout(String url, String branch, List<Component> components
     }
 
     /**
-     * Returns the Application of a component.
-     *
      * @param autoSync whether Argo CD syncs automatically. It never prunes, so objects removed from Git remain until
      *     the user deletes them
      */
@@ -158,8 +156,6 @@ public record GitOpsLayout(String url, String branch, List<Component> components
     }
 
     /**
-     * Builds an Application.
-     *
      * @param wave the sync wave; it documents the install order for readers but does not by itself make one Application
      *     wait for another (docs/facts.md, Argo CD: waves)
      */

@@ -76,7 +76,6 @@ public final class MetalLbManifests {
         return pool("hearth-trial", List.of(DOCUMENTATION_ADDRESS), CustomResources.orderedMap("autoAssign", false));
     }
 
-    /** Returns the address ranges of an IPAddressPool. */
     public static List<AddressRange> rangesOf(Map<String, Object> pool) {
         return pool.get("spec") instanceof Map<?, ?> spec && spec.get("addresses") instanceof List<?> addresses
                 ? addresses.stream()

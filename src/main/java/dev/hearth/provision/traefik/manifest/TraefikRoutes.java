@@ -34,12 +34,9 @@ public final class TraefikRoutes {
     public static List<KubernetesManifest> middlewares(String namespace, CertificateSource certificates) {
         // Applications such as Nextcloud and Home Assistant embed their own pages, which frameDeny would forbid.
         Map<String, Object> headers = CustomResources.orderedMap(
-                "contentTypeNosniff",
-                true,
-                "customFrameOptionsValue",
-                "SAMEORIGIN",
-                "referrerPolicy",
-                "strict-origin-when-cross-origin");
+                "contentTypeNosniff", true,
+                "customFrameOptionsValue", "SAMEORIGIN",
+                "referrerPolicy", "strict-origin-when-cross-origin");
         if (certificates instanceof CertificateSource.Acme) {
             // HSTS is set only for ACME certificates. A browser may not trust a private CA, and HSTS would prevent the
             // user from bypassing the certificate warning.
