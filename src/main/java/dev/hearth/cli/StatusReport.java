@@ -81,11 +81,10 @@ final class StatusReport implements Consumer<JournalEntry> {
                 "health.steps",
                 Map.of(
                         "right",
-                        String.valueOf(componentSteps.stream()
-                                .filter(step -> satisfiedSteps.contains(step.id()))
-                                .count()),
-                        "all",
-                        String.valueOf(componentSteps.size())));
+                                componentSteps.stream()
+                                        .filter(step -> satisfiedSteps.contains(step.id()))
+                                        .count(),
+                        "all", componentSteps.size()));
         ClusterHealth.Workloads workloads = health.workloads().get(component);
         return workloads == null ? stepSummary : stepSummary + ", " + HealthText.workloads(workloads, texts);
     }

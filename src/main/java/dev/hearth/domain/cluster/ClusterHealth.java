@@ -124,7 +124,6 @@ public record ClusterHealth(
         }
     }
 
-    /** The purpose of a certificate. */
     public enum CertificateKind {
         WILDCARD,
         /** The certificates that k3s issues for its own components. */

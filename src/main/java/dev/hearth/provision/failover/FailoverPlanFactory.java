@@ -24,11 +24,7 @@ public final class FailoverPlanFactory {
 
     private FailoverPlanFactory() {}
 
-    /**
-     * Returns the plan.
-     *
-     * @param spec a cluster with at least two servers
-     */
+    /** @param spec a cluster with at least two servers */
     public static Plan plan(ClusterSpec spec, StepPorts ports) {
         List<Step> steps = new ArrayList<>();
         spec.servers().forEach(node -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, node, ports)));

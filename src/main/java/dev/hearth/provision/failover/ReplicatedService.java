@@ -72,8 +72,8 @@ sealed interface ReplicatedService {
                     api.objects().list(MetalLbManifests.API, "ServiceL2Status", MetalLbManifests.NAMESPACE, "").stream()
                             .filter(found -> found.text("status", "serviceName")
                                             .equals(Optional.of(TraefikManifests.SERVICE.name()))
-                                    && found.text("status", "serviceNamespace")
-                                            .equals(Optional.of(TraefikManifests.NAMESPACE)))
+                                    && found.textOrEmpty("status", "serviceNamespace")
+                                            .equals(TraefikManifests.NAMESPACE))
                             .flatMap(found -> found.text("status", "node").stream())
                             .findFirst()
                             .orElse("");

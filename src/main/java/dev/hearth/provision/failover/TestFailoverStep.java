@@ -31,7 +31,6 @@ import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -88,7 +87,7 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
         }
         if (pods.desired() < 2) {
             return new ProbeResult.Impossible(
-                    Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.desired()))));
+                    Problem.blocking(ProblemCode.DRILL_ONE_SERVER).withArg("servers", pods.desired()));
         }
         return new ProbeResult.Needed(
                 LocalizableMessage.list(
@@ -118,9 +117,9 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
             }
             context.log(MessageKey.VIP_RECLAIMED.of(from));
         }
-        throw Problem.blocking(
-                        ProblemCode.DRILL_NOT_MOVED,
-                        Map.of("vip", spec.addresses().vip().toString(), "node", from))
+        throw Problem.blocking(ProblemCode.DRILL_NOT_MOVED)
+                .withArg("vip", spec.addresses().vip())
+                .withArg("node", from)
                 .asException();
     }
 
@@ -222,8 +221,8 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
                             .of(spec.addresses().vip()));
             if (elapsed.compareTo(TIMEOUT) > 0) {
                 throw Problem.blocking(ProblemCode.DRILL_VIP_SILENT)
-                        .withArg("vip", spec.addresses().vip().toString())
-                        .withArg("seconds", String.valueOf(TIMEOUT.toSeconds()))
+                        .withArg("vip", spec.addresses().vip())
+                        .withArg("seconds", TIMEOUT.toSeconds())
                         .asException();
             }
         }

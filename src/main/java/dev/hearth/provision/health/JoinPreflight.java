@@ -215,9 +215,8 @@ public final class JoinPreflight {
                     "",
                     Status.BLOCKING,
                     "EtcdIsVoter -",
-                    Problem.blocking(
-                            ProblemCode.ADOPT_NO_ETCD,
-                            Map.of("node", nodes.getFirst().name()))));
+                    Problem.blocking(ProblemCode.ADOPT_NO_ETCD)
+                            .withArg("node", nodes.getFirst().name())));
             return;
         }
         SortedMap<String, K3sFlags> servers = new TreeMap<>();

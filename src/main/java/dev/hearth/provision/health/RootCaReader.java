@@ -12,7 +12,6 @@ import dev.hearth.provision.context.StepPorts;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads the certificate of the private CA, which the user installs on their devices. */
@@ -33,8 +32,8 @@ public final class RootCaReader {
                 api -> api.objects().get(PrivateCaManifests.SECRET));
         return secret.flatMap(found -> found.text("data", "tls.crt"))
                 .map(text -> new String(Base64.getMimeDecoder().decode(text), StandardCharsets.US_ASCII))
-                .orElseThrow(() -> Problem.blocking(
-                                ProblemCode.AUTHORITY_ABSENT, Map.of("object", PrivateCaManifests.SECRET.toString()))
+                .orElseThrow(() -> Problem.blocking(ProblemCode.AUTHORITY_ABSENT)
+                        .withArg("object", PrivateCaManifests.SECRET)
                         .asException());
     }
 }

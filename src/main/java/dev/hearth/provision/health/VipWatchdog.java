@@ -10,26 +10,17 @@ import java.util.Optional;
 /**
  * Abandons work that goes through the VIP as soon as the VIP stops responding. When kube-vip removes the VIP, open
  * connections are not reset, so a request would otherwise hang for up to a minute.
+ *
+ * @param interval the real time before the first ping, and after each successful one
+ * @param ping returns whether the VIP responds
  */
-final class VipWatchdog {
+record VipWatchdog(Duration interval, Task<Boolean> ping) {
     /** A busy server can miss one ping. */
     private static final int MISSED_PINGS_UNTIL_LOST = 2;
-
-    private final Duration interval;
-    private final Task<Boolean> ping;
 
     @FunctionalInterface
     interface Task<T> {
         T run() throws ProblemException, InterruptedException;
-    }
-
-    /**
-     * @param interval the real time before the first ping, and after each successful one
-     * @param ping returns whether the VIP responds
-     */
-    VipWatchdog(Duration interval, Task<Boolean> ping) {
-        this.interval = interval;
-        this.ping = ping;
     }
 
     /** Returns the result of the work, or empty if the VIP was lost first. */

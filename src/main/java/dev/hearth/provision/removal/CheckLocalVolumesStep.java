@@ -21,7 +21,6 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -53,12 +52,13 @@ record CheckLocalVolumesStep(ClusterSpec remaining, NodeRemovalRequest removal, 
             return ProbeResult.satisfied(MessageKey.VOLUMES_LOST.of(node, description));
         }
         boolean reachable = context.find(OutputKeys.facts(node)).isPresent();
-        return new ProbeResult.Impossible(Problem.blocking(
-                        reachable ? ProblemCode.REMOVAL_DELETES_VOLUMES : ProblemCode.REMOVAL_LOSES_VOLUMES,
-                        Map.of("node", node, "volumes", description))
-                .withDetail(volumes.stream()
-                        .map(each -> "PersistentVolume " + each.name() + ": " + each.path())
-                        .collect(Collectors.joining("\n"))));
+        return new ProbeResult.Impossible(
+                Problem.blocking(reachable ? ProblemCode.REMOVAL_DELETES_VOLUMES : ProblemCode.REMOVAL_LOSES_VOLUMES)
+                        .withArg("node", node)
+                        .withArg("volumes", description)
+                        .withDetail(volumes.stream()
+                                .map(each -> "PersistentVolume " + each.name() + ": " + each.path())
+                                .collect(Collectors.joining("\n"))));
     }
 
     @Override

@@ -53,19 +53,15 @@ record CheckQuorumStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPo
         if (toleranceAfter < 0) {
             return new ProbeResult.Impossible(Problem.blocking(ProblemCode.REMOVAL_LOSES_QUORUM)
                     .withArg("node", node)
-                    .withArg(
-                            "members",
-                            String.valueOf(members.quorumAfterRemoval().servers()))
-                    .withArg("up", String.valueOf(members.remainingHealthyVoters()))
-                    .withArg(
-                            "majority",
-                            String.valueOf(members.quorumAfterRemoval().majority())));
+                    .withArg("members", members.quorumAfterRemoval().servers())
+                    .withArg("up", members.remainingHealthyVoters())
+                    .withArg("majority", members.quorumAfterRemoval().majority()));
         }
         if (toleranceAfter < toleranceBefore && !removal.acceptedRisks().reducedFaultTolerance()) {
             return new ProbeResult.Impossible(Problem.blocking(ProblemCode.REMOVAL_WORSENS_QUORUM)
                     .withArg("node", node)
-                    .withArg("before", String.valueOf(toleranceBefore))
-                    .withArg("after", String.valueOf(toleranceAfter)));
+                    .withArg("before", toleranceBefore)
+                    .withArg("after", toleranceAfter));
         }
         return satisfied(members, LocalizableMessage.list(voterSummary, MessageKey.FAULT_TOLERANCE.of(toleranceAfter)));
     }

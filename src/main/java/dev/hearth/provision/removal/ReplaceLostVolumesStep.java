@@ -136,14 +136,10 @@ record ReplaceLostVolumesStep(ClusterSpec remaining, NodeSpec departing, StepPor
                 "kind", ref.kind(),
                 "metadata",
                         Map.of(
-                                "name",
-                                ref.name(),
-                                "namespace",
-                                ref.namespace(),
-                                "labels",
-                                claim.stringMap("metadata", "labels"),
-                                "annotations",
-                                annotations),
+                                "name", ref.name(),
+                                "namespace", ref.namespace(),
+                                "labels", claim.stringMap("metadata", "labels"),
+                                "annotations", annotations),
                 "spec", spec));
     }
 }

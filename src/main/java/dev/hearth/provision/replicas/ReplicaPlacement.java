@@ -34,8 +34,7 @@ public record ReplicaPlacement(
                 .list("v1", "Pod", ref.namespace(), deployment.get().selector())
                 .stream()
                 .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
-                .filter(pod -> !Set.of("Failed", "Succeeded")
-                        .contains(pod.text("status", "phase").orElse("")))
+                .filter(pod -> !Set.of("Failed", "Succeeded").contains(pod.textOrEmpty("status", "phase")))
                 .toList();
         List<String> nodes = objects.list("v1", "Node", "", "").stream()
                 .filter(node -> isReady(node) && NodeObjects.acceptsPodsOf(node, deployment.get()))
@@ -80,10 +79,10 @@ public record ReplicaPlacement(
     }
 
     private static String nodeOf(LiveObject pod) {
-        return pod.text("spec", "nodeName").orElse("");
+        return pod.textOrEmpty("spec", "nodeName");
     }
 
     private static boolean isReady(LiveObject object) {
-        return object.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return object.isConditionTrue("Ready");
     }
 }

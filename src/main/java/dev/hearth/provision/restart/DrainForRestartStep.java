@@ -66,7 +66,7 @@ final class DrainForRestartStep implements Step {
             return new ProbeResult.Impossible(Problem.blocking(ProblemCode.NODE_UNAVAILABLE)
                     .withArg("code", "unregistered")
                     .withArg("node", node.name())
-                    .withArg("address", node.address().toString()));
+                    .withArg("address", node.address()));
         }
         if (!NodeObjects.isReady(found.get())) {
             // No kubelet would complete an eviction.

@@ -41,10 +41,8 @@ record RestartMarker(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     void write(StepContext context) throws ProblemException, InterruptedException {
         annotate(
                 Map.of(
-                        BOOT_ID,
-                        ports.shell(node).bootId(),
-                        TIME,
-                        String.valueOf(context.now().getEpochSecond())),
+                        BOOT_ID, ports.shell(node).bootId(),
+                        TIME, String.valueOf(context.now().getEpochSecond())),
                 context);
     }
 

@@ -9,7 +9,6 @@ import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads and writes small files in the local cluster folder. */
@@ -33,7 +32,9 @@ final class ClusterFolderFiles {
     }
 
     private static ProblemException failure(ProblemCode code, Path file, IOException cause) {
-        return new ProblemException(
-                Problem.blocking(code, Map.of("path", file.toString())).withDetail(cause.toString()), cause);
+        return Problem.blocking(code)
+                .withArg("path", file)
+                .withDetail(cause.toString())
+                .asException(cause);
     }
 }

@@ -153,7 +153,6 @@ record FindSnapshotStep(ClusterSpec spec, String name, StepPorts ports) implemen
         return false;
     }
 
-    /** Returns whether k3s has never run on the node. */
     static boolean hasNeverRunK3s(NodeSpec node, StepContext context) {
         return context.require(OutputKeys.facts(node.name()))
                 .k3s()

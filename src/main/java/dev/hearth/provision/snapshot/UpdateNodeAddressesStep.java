@@ -22,7 +22,6 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -92,9 +91,8 @@ final class UpdateNodeAddressesStep implements Step {
         String failure = "";
         while (context.elapsed().minus(lastFault).compareTo(STABLE_AFTER) < 0) {
             if (context.elapsed().minus(start).compareTo(TIMEOUT) > 0) {
-                throw Problem.blocking(
-                                ProblemCode.K3S_NODE_IP_STALE,
-                                Map.of("node", server.apply(context).name()))
+                throw Problem.blocking(ProblemCode.K3S_NODE_IP_STALE)
+                        .withArg("node", server.apply(context).name())
                         .withDetail(failure)
                         .asException();
             }

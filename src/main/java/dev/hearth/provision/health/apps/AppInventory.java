@@ -55,7 +55,7 @@ final class AppInventory {
                 untracked.removeAll(workloads);
                 apps.add(new App(
                         name,
-                        application.text("spec", "destination", "namespace").orElse(""),
+                        application.textOrEmpty("spec", "destination", "namespace"),
                         Optional.of(application),
                         workloads));
             }
@@ -110,7 +110,7 @@ final class AppInventory {
                                 .filter(HOST_NAME.asMatchPredicate()),
                         route.items("spec", "routes").stream()
                                 .flatMap(rule -> HOST_RULE
-                                        .matcher(rule.text("match").orElse(""))
+                                        .matcher(rule.textOrEmpty("match"))
                                         .results())
                                 .map(match -> match.group(1))))
                 .findFirst();
@@ -125,7 +125,7 @@ final class AppInventory {
                         .map(claim -> locate(claim.name(), volume)));
         Stream<UserApp.Volume> declared = app.workloads().stream()
                 .flatMap(workload -> workload.items("spec", "template", "spec", "volumes").stream())
-                .flatMap(volume -> locateSource(volume.text("name").orElse(""), volume).stream());
+                .flatMap(volume -> locateSource(volume.textOrEmpty("name"), volume).stream());
         return Stream.concat(claimed, declared).toList();
     }
 
@@ -148,8 +148,8 @@ final class AppInventory {
                 .map(node -> new UserApp.Volume(name, UserApp.Storage.NODE, node))
                 .or(() -> object.text("spec", "nfs", "server")
                         .or(() -> object.text("spec", "csi", "volumeAttributes", "server")
-                                .filter(server ->
-                                        object.text("spec", "csi", "driver").equals(Optional.of("nfs.csi.k8s.io"))))
+                                .filter(server -> object.textOrEmpty("spec", "csi", "driver")
+                                        .equals("nfs.csi.k8s.io")))
                         .map(server -> new UserApp.Volume(name, UserApp.Storage.NFS, server)))
                 .orElseGet(() -> volume.path().isEmpty()
                         ? new UserApp.Volume(

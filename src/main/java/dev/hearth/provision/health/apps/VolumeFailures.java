@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.health.apps;
 
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -56,18 +55,15 @@ final class VolumeFailures {
     private static Optional<String> findMountFailure(PodState pod, ClusterSnapshot cluster)
             throws ProblemException, InterruptedException {
         if (pod.node().isEmpty()
-                || !pod.object().text("status", "phase").equals(Optional.of("Pending"))
-                || pod.object()
-                        .condition("PodReadyToStartContainers")
-                        .filter(LiveObject.Condition::isTrue)
-                        .isPresent()) {
+                || !pod.object().textOrEmpty("status", "phase").equals("Pending")
+                || pod.object().isConditionTrue("PodReadyToStartContainers")) {
             return Optional.empty();
         }
         return cluster.api().objects().list("v1", "Event", pod.ref().namespace(), "").stream()
-                .filter(event -> event.text("reason").equals(Optional.of("FailedMount"))
+                .filter(event -> event.textOrEmpty("reason").equals("FailedMount")
                         && event.text("involvedObject", "uid")
                                 .equals(Optional.of(pod.object().uid())))
-                .max(Comparator.comparing(event -> event.text("lastTimestamp").orElse("")))
+                .max(Comparator.comparing(event -> event.textOrEmpty("lastTimestamp")))
                 .flatMap(event -> event.text("message"));
     }
 

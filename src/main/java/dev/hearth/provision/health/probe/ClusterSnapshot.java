@@ -73,8 +73,7 @@ public record ClusterSnapshot(
             throws ProblemException, InterruptedException {
         return api.objects().list("v1", "Pod", namespace, labelSelector).stream()
                 .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
-                .filter(pod -> !Set.of("Failed", "Succeeded")
-                        .contains(pod.text("status", "phase").orElse("")))
+                .filter(pod -> !Set.of("Failed", "Succeeded").contains(pod.textOrEmpty("status", "phase")))
                 .map(PodState::new)
                 .toList();
     }

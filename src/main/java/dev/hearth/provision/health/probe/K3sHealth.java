@@ -74,7 +74,8 @@ public final class K3sHealth {
         addOns.problems().stream().map(K3sHealth::asAddOnProblem).forEach(problems::add);
         problems.addAll(probes.problems());
         certificateExpiry
-                .map(date -> Problem.warning(ProblemCode.K3S_CERTIFICATES_EXPIRING, Map.of("date", date.toString())))
+                .map(date ->
+                        Problem.warning(ProblemCode.K3S_CERTIFICATES_EXPIRING).withArg("date", date))
                 .ifPresent(problem -> problems.add(spec.isAdopted() ? problem.withArg("code", "adopted") : problem));
         String versions = cluster.nodes().stream()
                 .map(KubernetesNode::kubeletVersion)
@@ -112,21 +113,21 @@ public final class K3sHealth {
     private static Problem diagnoseOutage(ClusterSpec spec, ServerPorts servers) {
         int majority = spec.quorum().majority();
         Problem down = Problem.blocking(ProblemCode.CONTROL_PLANE_DOWN)
-                .withArg("up", String.valueOf(servers.open().size()))
-                .withArg("servers", String.valueOf(spec.servers().size()))
-                .withArg("majority", String.valueOf(majority));
+                .withArg("up", servers.open().size())
+                .withArg("servers", spec.servers().size())
+                .withArg("majority", majority);
         List<String> powered = Stream.concat(servers.open().stream(), servers.refusing().stream())
                 .toList();
         if (powered.size() < majority) {
-            Problem offline = down.withArg("nodes", String.join(", ", servers.silent()));
+            Problem offline = down.withArg("nodes", servers.silent());
             return powered.isEmpty()
                     ? offline.withArg("code", "off")
                     : offline.withArg("code", "quorum")
                             .withArg("node", powered.getFirst())
-                            .withArg("silent", String.valueOf(servers.silent().size()));
+                            .withArg("silent", servers.silent().size());
         }
         return servers.open().size() < majority
-                ? down.withArg("code", "stopped").withArg("nodes", String.join(", ", servers.refusing()))
+                ? down.withArg("code", "stopped").withArg("nodes", servers.refusing())
                 : down;
     }
 

@@ -87,8 +87,8 @@ public final class NodeHealthCheck {
     /** Kubernetes sets Ready to Unknown when a kubelet stops reporting. */
     private static Optional<LiveObject> findLostReadiness(LiveObject node) {
         return node.items("status", "conditions").stream()
-                .filter(each -> each.text("type").equals(Optional.of("Ready"))
-                        && each.text("status").equals(Optional.of("Unknown")))
+                .filter(each -> each.textOrEmpty("type").equals("Ready")
+                        && each.textOrEmpty("status").equals("Unknown"))
                 .findFirst();
     }
 

@@ -130,7 +130,8 @@ public final class PodDnsProbe {
             ObjectRef pod = failed.getFirst().ref();
             coverage.fail(
                     nodes,
-                    Problem.warning(ProblemCode.POD_DNS_FAILED, Map.of("nodes", String.join(", ", nodes)))
+                    Problem.warning(ProblemCode.POD_DNS_FAILED)
+                            .withArg("nodes", nodes)
                             .withDetail("kubectl exec -n %s %s -- getent ahostsv4 kubernetes.default: exit code %d"
                                     .formatted(pod.namespace(), pod.name(), KEY_NOT_FOUND)));
         }
@@ -144,7 +145,7 @@ public final class PodDnsProbe {
             coverage.fail(
                     nodes,
                     Problem.warning(ProblemCode.POD_DNS_FAILED)
-                            .withArg("nodes", String.join(", ", nodes))
+                            .withArg("nodes", nodes)
                             .withArg("code", "hijacked")
                             .withArg("address", first.address())
                             .withArg("name", first.name())

@@ -23,11 +23,8 @@ import java.util.stream.Stream;
  * CoreDNS pods on other nodes. k3s dials pod IPs directly by default, so the request and its response cross the same
  * VXLAN tunnel as traffic between pods.
  */
-final class PodNetworkProbe {
+record PodNetworkProbe(ClusterSnapshot cluster, ControlPlaneProbes.ServerApis apis) {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-
-    private final ClusterSnapshot cluster;
-    private final ControlPlaneProbes.ServerApis apis;
 
     /**
      * The result of one request.
@@ -43,11 +40,6 @@ final class PodNetworkProbe {
     }
 
     private record Route(KubernetesNode server, PodState target) {}
-
-    PodNetworkProbe(ClusterSnapshot cluster, ControlPlaneProbes.ServerApis apis) {
-        this.cluster = cluster;
-        this.apis = apis;
-    }
 
     /** Probes the given CoreDNS pods, which must be ready. */
     NodeCoverage run(List<PodState> coreDns) throws InterruptedException {
@@ -88,9 +80,9 @@ final class PodNetworkProbe {
             reported.add(target);
             coverage.fail(
                     Stream.concat(servers.stream(), Stream.of(target)).toList(),
-                    Problem.warning(
-                                    ProblemCode.POD_NETWORK_UNREACHABLE,
-                                    Map.of("nodes", String.join(", ", servers), "target", target))
+                    Problem.warning(ProblemCode.POD_NETWORK_UNREACHABLE)
+                            .withArg("nodes", servers)
+                            .withArg("target", target)
                             .withDetail(failures.getFirst().detail()));
         }
         return coverage;

@@ -13,11 +13,11 @@ public record PodState(LiveObject object) {
 
     /** Returns the pod's node, or an empty string if it is not scheduled. */
     public String node() {
-        return object.text("spec", "nodeName").orElse("");
+        return object.textOrEmpty("spec", "nodeName");
     }
 
     public boolean isReady() {
-        return object.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return object.isConditionTrue("Ready");
     }
 
     long restarts() {

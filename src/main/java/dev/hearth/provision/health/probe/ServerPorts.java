@@ -29,7 +29,6 @@ public record ServerPorts(Map<String, LocalNetwork.TcpProbeResult.State> byName)
                 probe(spec.servers().stream().collect(Collectors.toMap(NodeSpec::name, NodeSpec::address)), network));
     }
 
-    /** Returns whether the API port is open at the VIP. */
     public static boolean isOpenAtVip(ClusterSpec spec, LocalNetwork network) throws InterruptedException {
         return network.probeTcp(spec.addresses().vip(), ApiServerEndpoint.PORT, TIMEOUT)
                         .state()

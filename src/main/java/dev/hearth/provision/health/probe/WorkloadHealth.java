@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -49,9 +48,9 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
         List<Problem> problems = new ArrayList<>();
         for (WorkloadSelector selector : essentials) {
             if (required && cluster.workloads().stream().noneMatch(workload -> selector.matches(workload.ref()))) {
-                problems.add(Problem.blocking(
-                        ProblemCode.WORKLOAD_MISSING,
-                        Map.of("name", Objects.toString(selector.name(), "*"), "namespace", selector.namespace())));
+                problems.add(Problem.blocking(ProblemCode.WORKLOAD_MISSING)
+                        .withArg("name", Objects.toString(selector.name(), "*"))
+                        .withArg("namespace", selector.namespace()));
             }
         }
         List<LiveObject> selected = new ArrayList<>();
@@ -206,8 +205,8 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
                 .withArg("kind", workload.ref().kind())
                 .withArg("name", workload.ref().name())
                 .withArg("namespace", workload.ref().namespace())
-                .withArg("ready", String.valueOf(workload.rollout().ready()))
-                .withArg("desired", String.valueOf(workload.rollout().desired()));
+                .withArg("ready", workload.rollout().ready())
+                .withArg("desired", workload.rollout().desired());
     }
 
     public static List<PodState> listPods(LiveObject workload, ClusterSnapshot cluster)

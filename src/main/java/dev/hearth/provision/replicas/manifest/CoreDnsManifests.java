@@ -27,17 +27,12 @@ public final class CoreDnsManifests {
                 AUTOSCALER,
                 CustomResources.orderedMap(
                         "scaleTargetRef",
-                        CustomResources.orderedMap(
-                                "apiVersion",
-                                DEPLOYMENT.apiVersion(),
-                                "kind",
-                                DEPLOYMENT.kind(),
-                                "name",
-                                DEPLOYMENT.name()),
-                        "minReplicas",
-                        replicas,
-                        "maxReplicas",
-                        replicas));
+                                CustomResources.orderedMap(
+                                        "apiVersion", DEPLOYMENT.apiVersion(),
+                                        "kind", DEPLOYMENT.kind(),
+                                        "name", DEPLOYMENT.name()),
+                        "minReplicas", replicas,
+                        "maxReplicas", replicas));
     }
 
     /**

@@ -128,8 +128,7 @@ final class AppsSection {
                     state.value()
                             .ifPresent(file -> saved.getChildren()
                                     .add(Labels.wrapping(
-                                            texts.get("cli.seal.written", Map.of("file", file.toString())),
-                                            "h-muted")));
+                                            texts.get("cli.seal.written", Map.of("file", file)), "h-muted")));
                 }));
         Card card = new Card(
                 Icon.SEALED,

@@ -150,7 +150,7 @@ record ClusterReader(
                 .ifPresent(edits -> found.add(new Finding(
                         Severity.SHOULD_FIX,
                         texts.get("cluster.git.not-merged"),
-                        texts.get("cli.git.not-merged", Map.of("files", String.join(", ", edits.notMerged()))),
+                        texts.get("cli.git.not-merged", Map.of("files", edits.notMerged())),
                         List.of(),
                         "",
                         Optional.of(ComponentId.ARGO_CD),

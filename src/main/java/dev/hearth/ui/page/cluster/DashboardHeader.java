@@ -101,7 +101,7 @@ final class DashboardHeader {
                 if (health.servers().servers() > 0) {
                     sentences.add(texts.get(
                             health.remainingFaultTolerance() > 0 ? "cluster.tolerance" : "cluster.tolerance.none",
-                            Map.of("count", String.valueOf(health.remainingFaultTolerance()))));
+                            Map.of("count", health.remainingFaultTolerance())));
                 }
                 sentences.add(texts.get("cluster.drift." + driftKey()));
             }

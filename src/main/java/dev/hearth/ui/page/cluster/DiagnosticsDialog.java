@@ -29,12 +29,7 @@ final class DiagnosticsDialog {
             }
             state.problem().ifPresent(problem -> rows.add(ProblemView.of(problem, texts)));
             state.value().ifPresent(result -> {
-                rows.note(
-                        "diagnostics",
-                        false,
-                        texts.get(
-                                "diagnostics.saved",
-                                Map.of("file", result.file().toString())));
+                rows.note("diagnostics", false, texts.get("diagnostics.saved", Map.of("file", result.file())));
                 rows.paragraph(texts.get("diagnostics.privacy"));
                 rows.hint(texts.get("diagnostics.contents") + " " + String.join(", ", result.files()));
                 result.describeMissing(texts).forEach(rows::hint);

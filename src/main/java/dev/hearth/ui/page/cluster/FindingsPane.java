@@ -43,7 +43,7 @@ final class FindingsPane extends VBox {
                         .texts()
                         .get(
                                 unfolded ? "cluster.problems.fewer" : "cluster.problems.more",
-                                Map.of("count", String.valueOf(shown.size() - 1)));
+                                Map.of("count", shown.size() - 1));
                 view.withLinks(Buttons.link("cluster-problems-more", text, () -> {
                     unfolded = !unfolded;
                     rebuild();

@@ -119,7 +119,7 @@ final class OverviewSection extends VBox {
     private String describeGitEdits(ClusterStepStates states) {
         Optional<String> edited = states.findFact(StepFact.GitEdits.class)
                 .filter(edits -> !edits.files().isEmpty())
-                .map(edits -> texts.get("cli.git.edited", Map.of("files", String.join(", ", edits.files()))));
+                .map(edits -> texts.get("cli.git.edited", Map.of("files", edits.files())));
         Optional<String> images = states.findFact(StepFact.ImageDrift.class)
                 .map(drift -> texts.get("git.other-images", Map.of("files", drift.files())));
         return Stream.concat(edited.stream(), images.stream()).collect(Collectors.joining("\n"));

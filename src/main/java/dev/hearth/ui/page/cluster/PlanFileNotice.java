@@ -47,11 +47,8 @@ final class PlanFileNotice extends VBox {
 
     private ProblemView describe(SyncPlanFile.Difference difference) {
         String key = difference.outdated() ? "cluster.plan-file.outdated" : "cluster.plan-file.differs";
-        Map<String, String> values = Map.of(
-                "file",
-                String.valueOf(difference.file().getFileName()),
-                "path",
-                difference.file().toString());
+        Map<String, ?> values =
+                Map.of("file", String.valueOf(difference.file().getFileName()), "path", difference.file());
         String body = texts.get(key + ".text", values)
                 + (difference.onlyNodes() ? "" : " " + texts.get("cluster.plan-file.rewrites"));
         ProblemView view = new ProblemView(Severity.INFO, texts.get(key, values), body, texts);

@@ -103,12 +103,11 @@ final class RemoveNodeOperation extends Operation {
                         "maintenance.removal.quorum",
                         Map.of(
                                 "node", name,
-                                "servers", String.valueOf(spec.quorum().servers()),
-                                "before",
-                                        String.valueOf(Math.max(0, spec.quorum().faultTolerance() - failed.size())),
-                                "left", String.valueOf(after.servers()),
-                                "after", String.valueOf(Math.max(0, after.faultTolerance() - othersFailed)),
-                                "majority", String.valueOf(after.majority())));
+                                "servers", spec.quorum().servers(),
+                                "before", Math.max(0, spec.quorum().faultTolerance() - failed.size()),
+                                "left", after.servers(),
+                                "after", Math.max(0, after.faultTolerance() - othersFailed),
+                                "majority", after.majority()));
     }
 
     /** Returns the quorum without the node, or empty if the node is an agent or the only server. */

@@ -60,14 +60,10 @@ final class ReplicaSuggestionsCard extends VBox {
                     texts.get(
                             "replicas.line",
                             Map.of(
-                                    "path",
-                                    line.path(),
-                                    "line",
-                                    String.valueOf(line.number()),
-                                    "before",
-                                    line.before().strip(),
-                                    "after",
-                                    line.after().strip())),
+                                    "path", line.path(),
+                                    "line", line.number(),
+                                    "before", line.before().strip(),
+                                    "after", line.after().strip())),
                     "h-mono",
                     "h-small",
                     "h-muted");
@@ -79,9 +75,7 @@ final class ReplicaSuggestionsCard extends VBox {
                     .add(Labels.singleLine(
                             texts.get(
                                     "replicas.more",
-                                    Map.of(
-                                            "count",
-                                            String.valueOf(suggestion.lines().size() - MAX_LINES))),
+                                    Map.of("count", suggestion.lines().size() - MAX_LINES)),
                             "h-small",
                             "h-muted"));
         }

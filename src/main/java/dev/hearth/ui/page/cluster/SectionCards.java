@@ -144,10 +144,8 @@ final class SectionCards {
         return last.map(download -> texts.get(
                         "dashboard.download.last",
                         Map.of(
-                                "age",
-                                RelativeTime.format(download.downloadedAt(), cluster.now(), texts),
-                                "path",
-                                download.file())))
+                                "age", RelativeTime.format(download.downloadedAt(), cluster.now(), texts),
+                                "path", download.file())))
                 .orElseGet(() -> texts.get("dashboard.download.never"));
     }
 

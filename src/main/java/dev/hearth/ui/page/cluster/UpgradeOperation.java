@@ -49,7 +49,7 @@ final class UpgradeOperation extends Operation {
         Texts texts = context.page().texts();
         offer.ifPresent(upgrade -> form.list("versions", describe(upgrade, texts)));
         intermediateMinor.ifPresent(minor -> {
-            form.paragraph(texts.get("maintenance.upgrade.intermediate.hint", Map.of("minor", minor.toString())));
+            form.paragraph(texts.get("maintenance.upgrade.intermediate.hint", Map.of("minor", minor)));
             form.text("k3s-version", k3sVersion);
         });
         if (intermediateMinor.isPresent()
