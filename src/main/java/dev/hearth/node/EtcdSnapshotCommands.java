@@ -145,7 +145,6 @@ public final class EtcdSnapshotCommands {
                 .withTimeout(Duration.ofMinutes(10));
     }
 
-    /** Removes the restore marker. */
     public static RemoteCommand removeMarker() {
         return RemoteCommand.script("forget-restore", REMOVE_MARKER, K3sPaths.RESTORE_MARKER)
                 .asRoot();

@@ -26,11 +26,7 @@ final class EtcdSnapshotListParser {
                 .toList();
     }
 
-    /**
-     * Parses one entry.
-     *
-     * @param fields the size and the modification time
-     */
+    /** @param fields the size and the modification time */
     private static Optional<EtcdSnapshot> parseEntry(String node, String name, String[] fields) {
         return fields.length > 1
                 ? Optional.of(new EtcdSnapshot(

@@ -170,9 +170,8 @@ public final class K3sJournal {
 
     private Problem toProblem(Line line) {
         String message = TOKEN.matcher(line.message()).replaceAll("***");
-        return Problem.blocking(
-                        K3sFatalLogPattern.classify(message).orElse(ProblemCode.K3S_REPEATING_ERROR),
-                        Map.of("node", node))
+        return Problem.blocking(K3sFatalLogPattern.classify(message).orElse(ProblemCode.K3S_REPEATING_ERROR))
+                .withArg("node", node)
                 .withDetail(message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
     }
 }

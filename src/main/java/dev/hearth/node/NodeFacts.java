@@ -71,7 +71,6 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
                 .filter(address -> !address.equals(nodeAddress));
     }
 
-    /** Returns the interface that has the IP. */
     public Optional<String> interfaceOf(Ipv4 address) {
         return addresses.stream()
                 .filter(candidate -> candidate.address().equals(address))
@@ -292,12 +291,9 @@ public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List
          */
         public Optional<Problem> findLeftovers(ProblemCode code, String node) {
             Map<String, String> args = Map.of(
-                    "node",
-                    node,
-                    "found",
-                    hasData ? K3sPaths.DATA : K3sPaths.CONFIG,
-                    "code",
-                    hasData ? "data" : "config");
+                    "node", node,
+                    "found", hasData ? K3sPaths.DATA : K3sPaths.CONFIG,
+                    "code", hasData ? "data" : "config");
             return units.isEmpty() ? Optional.of(Problem.blocking(code, args)) : Optional.empty();
         }
 

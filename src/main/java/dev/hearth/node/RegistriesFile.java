@@ -21,8 +21,6 @@ public final class RegistriesFile {
     private RegistriesFile() {}
 
     /**
-     * Returns the file content.
-     *
      * @param registries the endpoints by registry host, already validated to contain no quotes or control characters
      */
     public static Secret render(SortedMap<String, List<String>> registries) {

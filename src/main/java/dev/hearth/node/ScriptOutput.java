@@ -27,8 +27,6 @@ public final class ScriptOutput {
     }
 
     /**
-     * Parses the output of a script.
-     *
      * @throws ProblemException SURVEY_UNREADABLE if anything else was printed, the end marker is missing, or an
      *     essential value is malformed
      */

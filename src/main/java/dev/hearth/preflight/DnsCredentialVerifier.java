@@ -218,7 +218,7 @@ public final class DnsCredentialVerifier implements DnsCredentialTester {
             if (elapsed.compareTo(request.timeout()) >= 0) {
                 throw Problem.blocking(ProblemCode.DNS_NOT_SEEN)
                         .withArg("name", request.recordName())
-                        .withArg("seconds", Long.toString(elapsed.toSeconds()))
+                        .withArg("seconds", elapsed.toSeconds())
                         .withArg("servers", serverNames(observations, false))
                         .withArg("seen", serverNames(observations, true))
                         .withDetail(failure)

@@ -14,11 +14,7 @@ public sealed interface RemediationStatus {
     /** There is nothing to do. */
     record NotNeeded(LocalizableMessage evidence) implements RemediationStatus {}
 
-    /**
-     * The remediation is needed.
-     *
-     * @param actions the actions that apply it, in order; never empty
-     */
+    /** @param actions the actions that apply it, in order; never empty */
     record Needed(LocalizableMessage reason, List<Action> actions) implements RemediationStatus {
         public Needed {
             actions = List.copyOf(actions);

@@ -40,8 +40,6 @@ public final class ClusterDiscovery {
     private ClusterDiscovery() {}
 
     /**
-     * Discovers the cluster.
-     *
      * @param start the cluster name and SSH login; its other nodes are ignored
      * @param entryServer a server of the cluster
      * @param k3s the k3s release that Hearth ships
@@ -58,9 +56,9 @@ public final class ClusterDiscovery {
             String found = shell.k3sVersion()
                     .map(version -> "k3s " + version + ", units " + facts.k3s().units())
                     .orElse("k3s absent");
-            throw Problem.blocking(
-                            ProblemCode.ADOPT_NO_SERVER,
-                            Map.of("host", entryServer.access().host(), "found", found))
+            throw Problem.blocking(ProblemCode.ADOPT_NO_SERVER)
+                    .withArg("host", entryServer.access().host())
+                    .withArg("found", found)
                     .asException();
         }
         KubernetesApi api = apis.open(entryServer.address().toString(), kubeconfig.get());

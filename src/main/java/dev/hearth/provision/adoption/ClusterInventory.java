@@ -81,9 +81,7 @@ record ClusterInventory(Optional<Ipv4> vip, List<String> pools, Optional<Ipv4> i
     private static Optional<Ipv4> findIngressIp(KubernetesObjects objects)
             throws ProblemException, InterruptedException {
         List<LiveObject> services = objects.list("v1", "Service", "", "").stream()
-                .filter(service -> service.text("spec", "type")
-                        .filter("LoadBalancer"::equals)
-                        .isPresent())
+                .filter(service -> service.textOrEmpty("spec", "type").equals("LoadBalancer"))
                 .filter(service -> service.items("spec", "ports").stream().anyMatch(port -> port.number("port") == 443))
                 .toList();
         return Stream.concat(

@@ -66,16 +66,13 @@ public final class ServerDiscovery {
                 throw e;
             }
             Problem problem = e.problem();
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.ADOPT_KUBECONFIG, args)
-                            .withArg("code", "context")
-                            .withArg(
-                                    "found",
-                                    problem.args()
-                                            .getOrDefault(
-                                                    "found", problem.code().id()))
-                            .withDetail(problem.detail()),
-                    e);
+            throw Problem.blocking(ProblemCode.ADOPT_KUBECONFIG, args)
+                    .withArg("code", "context")
+                    .withArg(
+                            "found",
+                            problem.args().getOrDefault("found", problem.code().id()))
+                    .withDetail(problem.detail())
+                    .asException(e);
         }
     }
 

@@ -16,11 +16,7 @@ import java.util.stream.Collectors;
 public final class ScriptHeader {
     private ScriptHeader() {}
 
-    /**
-     * Returns the header.
-     *
-     * @param hearthVersion the version of Hearth
-     */
+    /** @param hearthVersion the version of Hearth */
     public static String render(ClusterSpec spec, Releases releases, String hearthVersion, LocalDate date) {
         List<String> versions = new ArrayList<>(List.of(
                 "k3s " + releases.k3s().version(),
@@ -30,18 +26,12 @@ public final class ScriptHeader {
                     .forEach((name, component) -> versions.add(name + " " + component.version()));
         }
         Map<String, String> placeholders = Map.of(
-                "cluster",
-                spec.name(),
-                "version",
-                hearthVersion,
-                "date",
-                date.toString(),
-                "vip",
-                spec.addresses().vip().toString(),
-                "nodes",
-                spec.nodes().stream().map(ScriptHeader::describeNode).collect(Collectors.joining("\n")),
-                "versions",
-                "#   " + String.join(", ", versions));
+                "cluster", spec.name(),
+                "version", hearthVersion,
+                "date", date.toString(),
+                "vip", spec.addresses().vip().toString(),
+                "nodes", spec.nodes().stream().map(ScriptHeader::describeNode).collect(Collectors.joining("\n")),
+                "versions", "#   " + String.join(", ", versions));
         String header = ScriptFragments.HEADER;
         for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
             header = header.replace("{" + placeholder.getKey() + "}", placeholder.getValue());

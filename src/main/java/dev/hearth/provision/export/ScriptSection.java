@@ -30,8 +30,6 @@ public final class ScriptSection {
     private boolean incomplete;
 
     /**
-     * Creates an empty section.
-     *
      * @param commands the command definitions of the whole file, by name
      * @param objects the YAML manifests of the whole file, by name
      */
@@ -124,7 +122,6 @@ public final class ScriptSection {
                 + ShellQuoting.quoteIfNeeded(command.argv().toArray()) + " <\"$work/" + file + '"');
     }
 
-    /** Writes a file on a node. */
     public void writeFile(String node, String path, String mode, Secret text) {
         lines.append(ShellQuoting.quoteIfNeeded("put", node, path, mode))
                 .append(' ')

@@ -31,7 +31,6 @@ final class ScriptSshConfig {
         return config.toString();
     }
 
-    /** Returns the content of known_hosts. */
     String knownHosts() {
         return knownHosts.stream().map(line -> line + "\n").collect(Collectors.joining());
     }

@@ -41,8 +41,6 @@ public final class ShellScriptWriter {
     }
 
     /**
-     * Returns the script.
-     *
      * @param header the comment block at the top
      * @param plan the plan of a new cluster
      */
@@ -163,18 +161,12 @@ public final class ShellScriptWriter {
 
     private String variables() {
         Map<String, String> variables = new TreeMap<>(Map.of(
-                "first",
-                spec.firstServer().name(),
-                "field_manager",
-                KubernetesApi.FIELD_MANAGER,
-                "k3s_config",
-                K3sPaths.CONFIG,
-                "k3s_data",
-                K3sPaths.DATA,
-                "k3s_kubeconfig",
-                K3sPaths.KUBECONFIG,
-                "k3s_token_file",
-                K3sPaths.TOKEN));
+                "first", spec.firstServer().name(),
+                "field_manager", KubernetesApi.FIELD_MANAGER,
+                "k3s_config", K3sPaths.CONFIG,
+                "k3s_data", K3sPaths.DATA,
+                "k3s_kubeconfig", K3sPaths.KUBECONFIG,
+                "k3s_token_file", K3sPaths.TOKEN));
         StringBuilder lines = new StringBuilder();
         variables.forEach((name, value) -> lines.append(name)
                 .append('=')

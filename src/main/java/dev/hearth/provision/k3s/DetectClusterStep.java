@@ -175,9 +175,8 @@ record DetectClusterStep(ClusterSpec spec, StepPorts ports) implements Step, Scr
         if (spec.platform() != null
                 && spec.platform().highAvailability()
                 && spec.nodes().size() < ReplicaIncrease.MIN_NODES) {
-            return new ProbeResult.Impossible(Problem.blocking(
-                    ProblemCode.HIGH_AVAILABILITY_NODES,
-                    Map.of("nodes", String.valueOf(spec.nodes().size()))));
+            return new ProbeResult.Impossible(Problem.blocking(ProblemCode.HIGH_AVAILABILITY_NODES)
+                    .withArg("nodes", spec.nodes().size()));
         }
         spec.servers().forEach(node -> context.requireSucceeded(StepIds.facts(node)));
         String vip = spec.addresses().vip().toString();

@@ -84,9 +84,9 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         for (Arch arch : architectures(context)) {
             ReleaseFile download = release.binary().get(arch);
             if (download == null) {
-                return new ProbeResult.Impossible(Problem.blocking(
-                        ProblemCode.ARCH_NOT_OFFERED,
-                        Map.of("arch", arch.id(), "component", "k3s " + release.version())));
+                return new ProbeResult.Impossible(Problem.blocking(ProblemCode.ARCH_NOT_OFFERED)
+                        .withArg("arch", arch.id())
+                        .withArg("component", "k3s " + release.version()));
             }
             Optional<ArtifactRepository.CachedFile> cached = ports.artifacts().findCached(download);
             if (cached.isPresent()) {

@@ -103,13 +103,10 @@ record InstallK3sStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implemen
             return Secret.of(
                     Files.readAllBytes(context.require(OutputKeys.INSTALLER).file()));
         } catch (IOException e) {
-            throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE)
-                            .withArg(
-                                    "path",
-                                    context.require(OutputKeys.INSTALLER).file().toString())
-                            .withDetail(String.valueOf(e.getMessage())),
-                    e);
+            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE)
+                    .withArg("path", context.require(OutputKeys.INSTALLER).file())
+                    .withDetail(String.valueOf(e.getMessage()))
+                    .asException(e);
         }
     }
 }

@@ -20,11 +20,7 @@ import java.util.Optional;
  * exactly the running version.
  */
 record JoinVersionSelector(ClusterSpec spec, Releases.K3s planned, StepPorts ports) {
-    /**
-     * Returns the release.
-     *
-     * @throws ProblemException ADOPTED_OTHER_VERSION if the download URL of the running version is unknown
-     */
+    /** @throws ProblemException ADOPTED_OTHER_VERSION if the download URL of the running version is unknown */
     Releases.K3s select(StepContext context) throws ProblemException, InterruptedException {
         if (!spec.isAdopted()) {
             Optional<NodeSpec> member = spec.servers().stream()

@@ -74,9 +74,9 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         if (!members.otherUnhealthyMembers().isEmpty()) {
             throw Problem.blocking(ProblemCode.RESTART_LOSES_QUORUM)
                     .withArg("node", node.name())
-                    .withArg("others", String.join(", ", members.otherUnhealthyMembers()))
-                    .withArg("members", String.valueOf(members.currentQuorum().servers()))
-                    .withArg("majority", String.valueOf(members.currentQuorum().majority()))
+                    .withArg("others", members.otherUnhealthyMembers())
+                    .withArg("members", members.currentQuorum().servers())
+                    .withArg("majority", members.currentQuorum().majority())
                     .withRetry(RetryHint.SOON)
                     .asException();
         }

@@ -96,12 +96,12 @@ record NodeLabelsAndTaints(NodeSpec node, LiveObject object, Set<String> overrid
     }
 
     private static String format(LiveObject taint) {
-        return taint.text("key").orElse("")
+        return taint.textOrEmpty("key")
                 + taint.text("value")
                         .filter(value -> !value.isEmpty())
                         .map("="::concat)
                         .orElse("")
-                + ":" + taint.text("effect").orElse("");
+                + ":" + taint.textOrEmpty("effect");
     }
 
     private static Map<String, Object> parse(String taint) {

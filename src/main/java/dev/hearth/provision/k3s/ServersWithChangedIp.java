@@ -139,14 +139,10 @@ record ServersWithChangedIp(List<NodeSpec> servers, StepOutputs updatedFacts) {
             return members.canStopTargetFirst()
                     ? Optional.empty()
                     : Optional.of(Problem.blocking(ProblemCode.QUORUM_LOST)
-                            .withArg("nodes", String.join(", ", members.otherUnhealthyMembers()))
-                            .withArg("up", String.valueOf(members.remainingHealthyVoters()))
-                            .withArg(
-                                    "servers",
-                                    String.valueOf(members.currentQuorum().servers()))
-                            .withArg(
-                                    "majority",
-                                    String.valueOf(members.currentQuorum().majority())));
+                            .withArg("nodes", members.otherUnhealthyMembers())
+                            .withArg("up", members.remainingHealthyVoters())
+                            .withArg("servers", members.currentQuorum().servers())
+                            .withArg("majority", members.currentQuorum().majority()));
         } catch (ProblemException e) {
             return Optional.of(QuorumLossCheck.explain(e, spec, ports, context).problem());
         }

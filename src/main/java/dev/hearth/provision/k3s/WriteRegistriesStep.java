@@ -28,17 +28,7 @@ import java.util.Optional;
 /**
  * Configures containerd's registry mirrors. The file must exist before k3s starts, because it is read only at startup.
  */
-final class WriteRegistriesStep implements Step, ScriptExportable {
-    private final NodeSpec node;
-    private final Secret desired;
-    private final StepPorts ports;
-
-    WriteRegistriesStep(NodeSpec node, Secret desired, StepPorts ports) {
-        this.node = node;
-        this.desired = desired;
-        this.ports = ports;
-    }
-
+record WriteRegistriesStep(NodeSpec node, Secret desired, StepPorts ports) implements Step, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onNode(

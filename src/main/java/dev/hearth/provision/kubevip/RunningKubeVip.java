@@ -14,11 +14,7 @@ import java.util.List;
 public final class RunningKubeVip {
     private RunningKubeVip() {}
 
-    /**
-     * Returns the manifests.
-     *
-     * @param daemonSet the cluster's shared DaemonSet
-     */
+    /** @param daemonSet the cluster's shared DaemonSet */
     public static List<KubernetesManifest> manifests(
             LiveObject daemonSet, Ipv4 vip, VipInterfaces interfaces, KubeVipSettings settings) {
         LiveObject container =

@@ -12,7 +12,6 @@ import dev.hearth.node.NodeClient;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.provision.context.StepPorts;
 import java.time.Duration;
-import java.util.Map;
 
 /** Reboots a node and waits for its boot ID to change (proc(5)). Losing the connection meanwhile is not a failure. */
 public record NodeReboot(NodeSpec node, StepPorts ports) {
@@ -55,9 +54,9 @@ public record NodeReboot(NodeSpec node, StepPorts ports) {
                 lastStatus = e.problem().code().id();
             }
         }
-        throw Problem.blocking(
-                        ProblemCode.MEND_NOT_BACK,
-                        Map.of("node", node.name(), "found", String.valueOf(TIMEOUT.toMinutes())))
+        throw Problem.blocking(ProblemCode.MEND_NOT_BACK)
+                .withArg("node", node.name())
+                .withArg("found", TIMEOUT.toMinutes())
                 .withDetail(lastStatus)
                 .asException();
     }

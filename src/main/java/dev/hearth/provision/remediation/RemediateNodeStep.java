@@ -27,7 +27,6 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepIds;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -104,9 +103,9 @@ record RemediateNodeStep(ClusterSpec spec, NodeSpec node, Remediation remediatio
             // The memory cgroup is still disabled after the reboot, so another reboot would not help either.
             case RemediationStatus.Needed needed
             when context.wasApplied() && remediation == Remediation.CGROUP ->
-                new ProbeResult.Impossible(Problem.blocking(
-                        ProblemCode.MEND_WITHOUT_EFFECT,
-                        Map.of("node", node.name(), "found", String.join(", ", needed.descriptions()))));
+                new ProbeResult.Impossible(Problem.blocking(ProblemCode.MEND_WITHOUT_EFFECT)
+                        .withArg("node", node.name())
+                        .withArg("found", needed.descriptions()));
             case RemediationStatus.Needed needed ->
                 new ProbeResult.Needed(
                         needed.reason(),

@@ -104,9 +104,9 @@ public final class AdoptedClusterRules {
         return needsIpv6(spec, context)
                         && findIpv6(node, context.require(OutputKeys.facts(node.name())))
                                 .isEmpty()
-                ? Optional.of(Problem.blocking(
-                        ProblemCode.ADD_IPV6_MISSING,
-                        Map.of("node", node.name(), "address", node.address().toString())))
+                ? Optional.of(Problem.blocking(ProblemCode.ADD_IPV6_MISSING)
+                        .withArg("node", node.name())
+                        .withArg("address", node.address()))
                 : Optional.empty();
     }
 
@@ -185,9 +185,8 @@ public final class AdoptedClusterRules {
                 return Optional.empty();
             }
         }
-        return Optional.of(Problem.blocking(
-                ProblemCode.ADOPTED_UNSAID,
-                Map.of("nodes", members.stream().map(NodeSpec::name).collect(Collectors.joining(", ")))));
+        return Optional.of(Problem.blocking(ProblemCode.ADOPTED_UNSAID)
+                .withArg("nodes", members.stream().map(NodeSpec::name).collect(Collectors.joining(", "))));
     }
 
     /**
