@@ -90,8 +90,8 @@ public final class RestoreSnapshotFile {
             throw Problem.blocking(ProblemCode.SNAPSHOT_FILE_OTHER_NETWORK)
                     .withArg("path", path)
                     .withArg("key", pods ? "cluster-cidr" : "service-cidr")
-                    .withArg("found", (pods ? found.pods() : found.services()).toString())
-                    .withArg("planned", (pods ? planned.pods() : planned.services()).toString())
+                    .withArg("found", (pods ? found.pods() : found.services()))
+                    .withArg("planned", (pods ? planned.pods() : planned.services()))
                     .asException();
         }
         return snapshot;

@@ -75,7 +75,7 @@ final class AppsReport implements Consumer<JournalEntry> {
                 ComponentHealthReport.appLines(checkHealth.apps(spec), terminal.texts())
                         .forEach(terminal::printLine);
             } catch (ProblemException e) {
-                terminal.printMessage("health.apps-unknown", Map.of());
+                terminal.printMessage("health.apps-unknown");
             }
         }
         return exitCode;

@@ -87,7 +87,7 @@ final class SnapshotRestoreCommand extends Subcommand {
         if (!lost.isEmpty()) {
             new CommandPreconditions(terminal).refuseIf(snapshots.findLostServerBlocker(spec, lost));
             apps.printBefore(spec, lost, "health.volumes.lost");
-            terminal.printMessage("health.restore.lost-servers", Map.of("nodes", String.join(", ", lost)));
+            terminal.printMessage("health.restore.lost-servers", Map.of("nodes", lost));
         }
         PreparedPlan prepared = lost.isEmpty()
                 ? snapshots.planRestore(spec, name)
@@ -106,11 +106,10 @@ final class SnapshotRestoreCommand extends Subcommand {
                 snapshots
                         .volumesCreatedAfter(spec, snapshot.get().createdAt())
                         .forEach(volume -> terminal.printMessage(
-                                "health.restore.newer-volume",
-                                Map.of("volume", volume.toString(), "path", volume.path())));
+                                "health.restore.newer-volume", Map.of("volume", volume, "path", volume.path())));
             }
         } catch (ProblemException e) {
-            terminal.printMessage("health.restore.volumes-unknown", Map.of());
+            terminal.printMessage("health.restore.volumes-unknown");
         }
     }
 
@@ -139,7 +138,7 @@ final class SnapshotRestoreCommand extends Subcommand {
         runner.setPlanUpdate(new SavePlanOnRunStart(plans.clusters(), plans.readDraft(input)));
         int exitCode = runner.runMaintenance(prepared, dryRun, apps);
         if (exitCode == ExitCodes.OK && !dryRun && !terminal.isJson()) {
-            terminal.printMessage("cli.snapshots.restored", Map.of());
+            terminal.printMessage("cli.snapshots.restored");
         }
         return apps.printAfter(exitCode, spec);
     }
@@ -152,9 +151,7 @@ final class SnapshotRestoreCommand extends Subcommand {
         if (stored.isPresent()) {
             plans.files().write(stored.get().draft(), input.file());
             if (!terminal.isJson()) {
-                terminal.printMessage(
-                        "cli.snapshots.plan-created",
-                        Map.of("path", input.file().toString()));
+                terminal.printMessage("cli.snapshots.plan-created", Map.of("path", input.file()));
             }
         }
     }

@@ -49,13 +49,12 @@ final class UninstallCommand extends Subcommand {
         apps.printBefore(spec, spec.nodes().stream().map(NodeSpec::name).toList(), "health.volumes.deleted");
         Optional<Path> merged = uninstall.findMergedKubeconfig(spec.name());
         int exitCode = runner.runMaintenance(uninstall.plan(spec), dryRun);
-        merged.ifPresent(file -> terminal.printMessage(
-                "cli.uninstall.context", Map.of("context", spec.name(), "file", file.toString())));
+        merged.ifPresent(
+                file -> terminal.printMessage("cli.uninstall.context", Map.of("context", spec.name(), "file", file)));
         if (exitCode == ExitCodes.OK && !dryRun) {
             ForgetCluster.Inventory kept = forget.inspect(spec.name());
             terminal.printMessage(
-                    "health.uninstall.folder",
-                    Map.of("folder", kept.folder().toString(), "entries", String.join(", ", kept.entries())));
+                    "health.uninstall.folder", Map.of("folder", kept.folder(), "entries", kept.entries()));
             PlatformSpec platform = spec.platform();
             if (platform != null) {
                 terminal.printMessage(
@@ -64,7 +63,7 @@ final class UninstallCommand extends Subcommand {
                                 "domain",
                                 platform.domain(),
                                 "address",
-                                spec.addresses().traefik().toString()));
+                                spec.addresses().traefik()));
             }
         }
         return exitCode;

@@ -30,7 +30,7 @@ public final class HealthText {
                         + (spec.apiNode().isPresent() ? ".own" : ""),
                 Map.of(
                         "vip",
-                        spec.addresses().vip().toString(),
+                        spec.addresses().vip(),
                         "node",
                         spec.apiNode().map(NodeSpec::name).orElse(""))));
         lines.add(texts.get(
@@ -40,23 +40,19 @@ public final class HealthText {
                                 ? "health.no-etcd"
                                 : health.remainingFaultTolerance() < 0 ? "health.quorum-lost" : "health.servers",
                 Map.of(
-                        "voting",
-                        String.valueOf(health.healthyMembers()),
-                        "servers",
-                        String.valueOf(health.servers().servers()),
-                        "spare",
-                        String.valueOf(health.remainingFaultTolerance()),
-                        "majority",
-                        String.valueOf(health.servers().majority()))));
+                        "voting", health.healthyMembers(),
+                        "servers", health.servers().servers(),
+                        "spare", health.remainingFaultTolerance(),
+                        "majority", health.servers().majority())));
         if (!health.ingressReachable()) {
             lines.add(texts.get(
                     "health.ingress-unreachable",
-                    Map.of("address", spec.addresses().traefik().toString())));
+                    Map.of("address", spec.addresses().traefik())));
         }
         if (!health.notReadyNodes().isEmpty()) {
             lines.add(texts.get(
                     health.apiReachable() ? "health.not-ready" : "health.offline",
-                    Map.of("nodes", String.join(", ", new TreeSet<>(health.notReadyNodes())))));
+                    Map.of("nodes", new TreeSet<>(health.notReadyNodes()))));
         }
         return List.copyOf(lines);
     }
@@ -87,9 +83,7 @@ public final class HealthText {
     }
 
     public static String workloads(ClusterHealth.Workloads counts, Texts texts) {
-        return texts.get(
-                "health.workloads",
-                Map.of("ready", String.valueOf(counts.ready()), "all", String.valueOf(counts.total())));
+        return texts.get("health.workloads", Map.of("ready", counts.ready(), "all", counts.total()));
     }
 
     /**

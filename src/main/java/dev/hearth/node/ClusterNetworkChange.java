@@ -7,7 +7,6 @@ import dev.hearth.domain.network.ClusterNetworks;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,9 +45,8 @@ public final class ClusterNetworkChange {
                 .toList();
         return found.isEmpty() || found.contains(planned.toString())
                 ? Optional.empty()
-                : Optional.of(Problem.blocking(
-                        ProblemCode.PREFLIGHT_CLUSTER_NETWORK_CHANGED,
-                        Map.of("found", "k3s." + key + ": " + found.getFirst())));
+                : Optional.of(Problem.blocking(ProblemCode.PREFLIGHT_CLUSTER_NETWORK_CHANGED)
+                        .withArg("found", "k3s." + key + ": " + found.getFirst()));
     }
 
     private static Optional<String> valueOf(NodeFacts server, String fact, String key) {

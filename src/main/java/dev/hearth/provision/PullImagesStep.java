@@ -39,22 +39,14 @@ import java.util.TreeSet;
  * <p>Only images with a pod on every node are pulled, so that no pull is wasted, and only for components that are not
  * installed yet. No step waits for this one, and a failed pull is not an error here: the kubelet tries again, and the
  * step that needs the pod reports the cause.
+ *
+ * @param runtimeReady the step after which the node can run containers
  */
-public final class PullImagesStep implements Step {
-    private final ClusterSpec spec;
-    private final NodeSpec node;
-    private final StepId runtimeReady;
-    private final List<ImagePrePullSource> sources;
-    private final StepPorts ports;
-
-    /** @param runtimeReady the step after which the node can run containers */
-    public PullImagesStep(
-            ClusterSpec spec, NodeSpec node, StepId runtimeReady, List<ImagePrePullSource> sources, StepPorts ports) {
-        this.spec = spec;
-        this.node = node;
-        this.runtimeReady = runtimeReady;
-        this.sources = List.copyOf(sources);
-        this.ports = ports;
+public record PullImagesStep(
+        ClusterSpec spec, NodeSpec node, StepId runtimeReady, List<ImagePrePullSource> sources, StepPorts ports)
+        implements Step {
+    public PullImagesStep {
+        sources = List.copyOf(sources);
     }
 
     @Override

@@ -59,10 +59,7 @@ record CreateApplicationsStep(StepInfo info, GitTreeBuilder treeBuilder) impleme
         for (GitOpsLayout.Component part : tree.components()) {
             Optional<ApplicationStatus> found = findApplication(treeBuilder.api(context), part.name());
             if (found.filter(each -> each.syncsFrom(tree.url(), tree.branch())).isEmpty()) {
-                changes.add(new PlannedChange(
-                        found.isPresent() ? PlannedChange.Verb.CHANGE : PlannedChange.Verb.CREATE,
-                        ArgoCdManifests.application(part.name()).toString(),
-                        "cluster"));
+                changes.add(ObjectChanges.create(ArgoCdManifests.application(part.name())));
             } else if (found.get().hasAutomatedPolicy()) {
                 automatic++;
                 obsolete.addAll(found.get().obsoleteObjects(part));

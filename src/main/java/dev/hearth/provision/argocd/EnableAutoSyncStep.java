@@ -57,10 +57,7 @@ record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements 
             Optional<ApplicationStatus> found = CreateApplicationsStep.findApplication(api, name);
             if (found.filter(each -> each.hasAutomatedPolicy() && each.syncsFrom(tree.url(), tree.branch()))
                     .isEmpty()) {
-                changes.add(new PlannedChange(
-                        found.isPresent() ? PlannedChange.Verb.CHANGE : PlannedChange.Verb.CREATE,
-                        ArgoCdManifests.application(name).toString(),
-                        "cluster"));
+                changes.add(ObjectChanges.create(ArgoCdManifests.application(name)));
             } else if (found.get().isSynced(Set.of())) {
                 syncedCount++;
             } else if (ArgoCdManifests.hasAutoSync(found.get().application())) {

@@ -40,31 +40,21 @@ import java.util.stream.Collectors;
  * Builds the content of the repository: the manifests that each component's steps apply, and its SealedSecrets as they
  * are in the cluster, because sealing again would produce different bytes each time. kube-vip and k3s are excluded,
  * because Argo CD must not manage what it depends on.
+ *
+ * @param applications the Applications in install order
+ * @param steps the steps of all components
  */
-final class GitTreeBuilder {
+record GitTreeBuilder(
+        List<GitOpsApplication> applications,
+        List<Step> steps,
+        PlannedGitRepository repository,
+        ClusterSpec spec,
+        StepPorts ports) {
     private static final String SEALED_API = "bitnami.com/v1alpha1";
 
-    private final List<GitOpsApplication> applications;
-    private final List<Step> steps;
-    private final PlannedGitRepository repository;
-    private final ClusterSpec spec;
-    private final StepPorts ports;
-
-    /**
-     * @param applications the Applications in install order
-     * @param steps the steps of all components
-     */
-    GitTreeBuilder(
-            List<GitOpsApplication> applications,
-            List<Step> steps,
-            PlannedGitRepository repository,
-            ClusterSpec spec,
-            StepPorts ports) {
-        this.applications = List.copyOf(applications);
-        this.steps = List.copyOf(steps);
-        this.repository = repository;
-        this.spec = spec;
-        this.ports = ports;
+    GitTreeBuilder {
+        applications = List.copyOf(applications);
+        steps = List.copyOf(steps);
     }
 
     /** Returns the Applications of the components, without the root Application. */

@@ -17,6 +17,7 @@ import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.argocd.manifest.ArgoCdManifests;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.util.Base64;
 import java.util.List;
@@ -36,7 +37,7 @@ record SaveAdminPasswordStep(StepInfo info, PasswordFile file, ClusterSpec spec,
         return List.of(
                 new PlannedChange(
                         PlannedChange.Verb.WRITE, String.valueOf(file.path().getFileName()), "desktop"),
-                new PlannedChange(PlannedChange.Verb.REMOVE, ArgoCdManifests.INITIAL_PASSWORD.toString(), "cluster"));
+                ObjectChanges.remove(ArgoCdManifests.INITIAL_PASSWORD));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.hearth.port.GitRemote;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.argocd.manifest.ArgoCdManifests;
 import dev.hearth.provision.argocd.manifest.GitOpsLayout;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +46,7 @@ record VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRe
 
     @Override
     public List<PlannedChange> plannedChanges() {
-        return List.of(
-                new PlannedChange(PlannedChange.Verb.CREATE, TEST_CONFIG_MAP.toString(), "cluster"),
-                new PlannedChange(PlannedChange.Verb.REMOVE, TEST_CONFIG_MAP.toString(), "cluster"));
+        return List.of(ObjectChanges.create(TEST_CONFIG_MAP), ObjectChanges.remove(TEST_CONFIG_MAP));
     }
 
     @Override
@@ -122,7 +121,7 @@ record VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRe
                 return;
             }
             context.reportProgress(
-                    (double) (completedPolls + poll) / (2 * MAX_POLLS), LocalizableMessage.verbatim(target.toString()));
+                    (double) (completedPolls + poll) / (2 * MAX_POLLS), LocalizableMessage.verbatim(target));
             context.sleep(POLL_INTERVAL);
         }
         String summary = CreateApplicationsStep.findApplication(api, APPLICATION)

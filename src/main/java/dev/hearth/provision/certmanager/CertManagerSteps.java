@@ -130,7 +130,7 @@ public final class CertManagerSteps {
                 PlatformStepIds.DNS_CREDENTIAL,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                LocalizableMessage.verbatim(AcmeIssuerManifests.CREDENTIAL.toString()),
+                LocalizableMessage.verbatim(AcmeIssuerManifests.CREDENTIAL),
                 Edge.hard(PlatformStepIds.SEALED_SECRETS, "unseal"),
                 Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace"));
         List<Step> steps = new ArrayList<>();
@@ -146,13 +146,13 @@ public final class CertManagerSteps {
                 PlatformStepIds.STAGING_CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(80),
-                LocalizableMessage.verbatim(CertManagerManifests.STAGING.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.STAGING),
                 edges.toArray(Edge[]::new));
         StepInfo production = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(80),
-                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD),
                 Edge.hard(PlatformStepIds.STAGING_CERTIFICATE, "staging"));
         DesiredCertificate stagingCertificate = new DesiredCertificate(
                 prepend(
@@ -171,7 +171,7 @@ public final class CertManagerSteps {
                         PlatformStepIds.APEX_REQUEST,
                         Duration.ofMinutes(1),
                         Duration.ofSeconds(1),
-                        LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
+                        LocalizableMessage.verbatim(CertManagerManifests.WILDCARD),
                         Edge.hard(PlatformStepIds.CERTIFICATE, "apex")),
                 servedCertificate,
                 spec,
@@ -234,13 +234,13 @@ public final class CertManagerSteps {
                 PlatformStepIds.PRIVATE_CA,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                LocalizableMessage.verbatim(PrivateCaManifests.CERTIFICATE.toString()),
+                LocalizableMessage.verbatim(PrivateCaManifests.CERTIFICATE),
                 edges.toArray(Edge[]::new));
         StepInfo certificate = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD.toString()),
+                LocalizableMessage.verbatim(CertManagerManifests.WILDCARD),
                 Edge.hard(PlatformStepIds.PRIVATE_CA, "authority"));
         DesiredCertificate caCertificate = new DesiredCertificate(
                 PrivateCaManifests.manifests(spec.name(), platform.domain()),

@@ -23,6 +23,7 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.manifest.GitManifestSource;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -79,8 +80,7 @@ final class IssueCertificateStep implements Step, GitManifestSource, ScriptExpor
     @Override
     public List<PlannedChange> plannedChanges() {
         return desired.manifests().stream()
-                .map(manifest -> new PlannedChange(
-                        PlannedChange.Verb.CREATE, manifest.ref().toString(), "cluster"))
+                .map(manifest -> ObjectChanges.create(manifest.ref()))
                 .toList();
     }
 
@@ -119,8 +119,7 @@ final class IssueCertificateStep implements Step, GitManifestSource, ScriptExpor
                                 issuance.findFailure()
                                         .map(LocalizableMessage::verbatim)
                                         .orElseGet(issuance::summary)))),
-                List.of(new PlannedChange(
-                        PlannedChange.Verb.CREATE, desired.certificate().toString(), "cluster")));
+                List.of(ObjectChanges.create(desired.certificate())));
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.recovery.OpenedRecoveryKit;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.traefik.manifest.TraefikManifests;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,8 +51,7 @@ record RestoreIssuerSecretsStep(
                 : new ProbeResult.Needed(
                         MessageKey.KIT_OBJECTS_TO_RESTORE.of(missing.size()),
                         missing.stream()
-                                .map(each -> new PlannedChange(
-                                        PlannedChange.Verb.CREATE, each.ref().toString(), "cluster"))
+                                .map(each -> ObjectChanges.create(each.ref()))
                                 .toList());
     }
 

@@ -10,8 +10,8 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Finds a server of an existing cluster and reads its kubeconfig and token. Operations on existing clusters use this
  * step: it neither creates a cluster nor starts anything, and one running server is enough.
  */
-public final class AccessClusterStep implements Step {
+public final class AccessClusterStep implements ReadOnlyStep {
     private final ClusterSpec spec;
     private final ClusterSpec fullSpec;
     private final StepPorts ports;
@@ -94,11 +94,6 @@ public final class AccessClusterStep implements Step {
         String nodes = spec.servers().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
         return new ProbeResult.Impossible(QuorumLossCheck.check(fullSpec, ports, context)
                 .orElseGet(() -> Problem.blocking(ProblemCode.CLUSTER_NOT_REACHED, Map.of("nodes", nodes))));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: a server is either reachable or not.
     }
 
     /** Returns whether the server's facts show k3s running with cluster data. */

@@ -29,21 +29,16 @@ import java.util.Map;
 /**
  * Creates the missing directories of local-path volumes, so that their pods start on a replaced or restored node. k3s
  * creates {@code local} volumes, whose directory the kubelet never creates. Nothing is deleted or overwritten.
+ *
+ * @param edges the dependencies besides the verification of the cluster
  */
-public final class CreateVolumeDirectoriesStep implements Step {
+public record CreateVolumeDirectoriesStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) implements Step {
     public static final StepId ID = StepId.of("cluster/volume-directories");
-
-    private final ClusterSpec spec;
-    private final List<Edge> edges;
-    private final StepPorts ports;
 
     private record Directory(NodeSpec node, LocalVolume volume) {}
 
-    /** @param edges the dependencies besides the verification of the cluster */
-    public CreateVolumeDirectoriesStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) {
-        this.edges = List.copyOf(edges);
-        this.spec = spec;
-        this.ports = ports;
+    public CreateVolumeDirectoriesStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

@@ -66,10 +66,7 @@ public record NodeDrain(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     /** Cordons the node. A node that the user has cordoned does not get Hearth's label, so it is never uncordoned. */
     public void cordon(StepContext context) throws ProblemException, InterruptedException {
         if (findNode(context).filter(NodeObjects::isCordoned).isEmpty()) {
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().cordon(node.name());
-                return node;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().cordon(node.name()));
         }
     }
 
@@ -102,10 +99,7 @@ public record NodeDrain(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     private Optional<Problem> tryEvict(ObjectRef pod, StepContext context)
             throws ProblemException, InterruptedException {
         try {
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().evict(pod);
-                return pod;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().evict(pod));
             context.log(MessageKey.EVICTING.of(pod));
             return Optional.empty();
         } catch (ProblemException e) {

@@ -35,6 +35,11 @@ public final class ApiFailover {
         T run(KubernetesApi api) throws ProblemException, InterruptedException;
     }
 
+    @FunctionalInterface
+    public interface ApiAction {
+        void run(KubernetesApi api) throws ProblemException, InterruptedException;
+    }
+
     /**
      * Makes the call with the run's kubeconfig.
      *
@@ -43,6 +48,15 @@ public final class ApiFailover {
     public static <T> T call(ClusterSpec spec, StepPorts ports, StepContext context, ApiCall<T> request)
             throws ProblemException, InterruptedException {
         return call(spec, ports, context, context.require(OutputKeys.KUBECONFIG), request);
+    }
+
+    /** Like {@link #call(ClusterSpec, StepPorts, StepContext, ApiCall)}, for a call without a result. */
+    public static void run(ClusterSpec spec, StepPorts ports, StepContext context, ApiAction action)
+            throws ProblemException, InterruptedException {
+        call(spec, ports, context, api -> {
+            action.run(api);
+            return api;
+        });
     }
 
     /** Makes the call with a kubeconfig that the caller has just read. */

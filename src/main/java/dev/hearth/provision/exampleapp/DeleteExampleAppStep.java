@@ -18,6 +18,7 @@ import dev.hearth.port.GitRemote;
 import dev.hearth.provision.argocd.ApplicationStatus;
 import dev.hearth.provision.argocd.manifest.GitOpsLayout;
 import dev.hearth.provision.exampleapp.manifest.ExampleAppManifests;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +43,7 @@ record DeleteExampleAppStep(ExampleAppTarget target) implements Step {
 
     @Override
     public List<PlannedChange> plannedChanges() {
-        return CONTAINERS.stream()
-                .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
-                .toList();
+        return CONTAINERS.stream().map(ObjectChanges::remove).toList();
     }
 
     @Override
@@ -82,8 +81,7 @@ record DeleteExampleAppStep(ExampleAppTarget target) implements Step {
                                 .equals(git.heads().get(target.repository().branch()))) {
                     return;
                 }
-                context.reportProgress(
-                        (double) poll / MAX_POLLS, LocalizableMessage.verbatim(ExampleAppTarget.ROOT.toString()));
+                context.reportProgress((double) poll / MAX_POLLS, LocalizableMessage.verbatim(ExampleAppTarget.ROOT));
                 context.sleep(POLL_INTERVAL);
             }
         }

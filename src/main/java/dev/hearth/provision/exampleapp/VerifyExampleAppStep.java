@@ -5,7 +5,7 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Requests the app's page from this computer through the ingress IP, which works before DNS is set up. */
-final class VerifyExampleAppStep implements Step {
+final class VerifyExampleAppStep implements ReadOnlyStep {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     private final ExampleAppTarget target;
@@ -56,10 +56,5 @@ final class VerifyExampleAppStep implements Step {
                                         MessageKey.ISSUED_BY.of(certificate.dnsNames(), certificate.issuer()))
                                 .orElse(LocalizableMessage.EMPTY)))
                 : ProbeResult.needed(status);
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The verification is read-only.
     }
 }

@@ -109,10 +109,11 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
             if (to.isPresent()) {
                 FailoverResult measured = new FailoverResult(from, to.get(), outage.seconds());
                 context.log(measured.message());
-                ApiFailover.call(spec, ports, context, api -> {
-                    api.objects().annotate(KubeVipSettingsReader.DAEMON_SET, measured.toAnnotations());
-                    return measured;
-                });
+                ApiFailover.run(
+                        spec,
+                        ports,
+                        context,
+                        api -> api.objects().annotate(KubeVipSettingsReader.DAEMON_SET, measured.toAnnotations()));
                 return;
             }
             context.log(MessageKey.VIP_RECLAIMED.of(from));

@@ -6,8 +6,8 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.context.OutputKeys;
@@ -23,7 +23,7 @@ import java.util.List;
  * Waits until the lead server (see {@link dev.hearth.provision.context.ClusterDetectionResult}) is a Ready node and a
  * voting etcd member.
  */
-record AwaitServerReadyStep(ClusterSpec spec, StepPorts ports) implements Step, ScriptExportable {
+record AwaitServerReadyStep(ClusterSpec spec, StepPorts ports) implements ReadOnlyStep, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -50,10 +50,5 @@ record AwaitServerReadyStep(ClusterSpec spec, StepPorts ports) implements Step, 
     @Override
     public void writeScript(ScriptSection script) {
         NodeMembership.scriptAwait(script, spec.firstServer());
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: k3s makes the node Ready.
     }
 }

@@ -11,8 +11,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -31,7 +31,7 @@ import java.util.Map;
  *
  * @param node the server that has the API address
  */
-record CheckNodeApiStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implements Step {
+record CheckNodeApiStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implements ReadOnlyStep {
     /** Two attempts, because a busy host may miss one. */
     private static final List<Duration> TIMEOUTS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(4));
 
@@ -58,10 +58,5 @@ record CheckNodeApiStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implem
         }
         return new ProbeResult.Impossible(Problem.blocking(
                 ProblemCode.API_NODE_SILENT, Map.of("node", node.name(), "address", address.toString())));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Hearth did not set up this server, so it is only probed.
     }
 }

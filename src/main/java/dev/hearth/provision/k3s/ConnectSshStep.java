@@ -6,8 +6,8 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.context.StepPorts;
@@ -18,7 +18,7 @@ import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 
 /** Opens the SSH connection that all later steps on the node share. The host key was pinned before the run. */
-record ConnectSshStep(NodeSpec node, StepPorts ports) implements Step, ScriptExportable {
+record ConnectSshStep(NodeSpec node, StepPorts ports) implements ReadOnlyStep, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onNodeWithoutLock(
@@ -42,10 +42,5 @@ record ConnectSshStep(NodeSpec node, StepPorts ports) implements Step, ScriptExp
     @Override
     public void writeScript(ScriptSection script) {
         script.call("connect", node.name());
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The probe opens the connection.
     }
 }

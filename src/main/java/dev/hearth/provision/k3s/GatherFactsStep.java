@@ -11,8 +11,8 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Arch;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  * @param uninstalling whether k3s is to be uninstalled from the node, whatever its name and role in the cluster
  */
 record GatherFactsStep(ClusterSpec spec, NodeSpec node, boolean uninstalling, StepPorts ports)
-        implements Step, ScriptExportable {
+        implements ReadOnlyStep, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onNodeWithoutLock(
@@ -108,10 +108,5 @@ record GatherFactsStep(ClusterSpec spec, NodeSpec node, boolean uninstalling, St
     @Override
     public void writeScript(ScriptSection script) {
         script.call("check_owner", node.name(), spec.name());
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Gathering facts is read-only.
     }
 }

@@ -128,10 +128,11 @@ final class ReloadK3sStep implements Step {
                 .filter(found -> !found.changes().isEmpty());
         // This precedes the restart, after which the Node no longer shows which entries came from the previous plan.
         if (outdated.isPresent()) {
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().patchNode(node.name(), outdated.get().patch());
-                return node;
-            });
+            ApiFailover.run(
+                    spec,
+                    ports,
+                    context,
+                    api -> api.objects().patchNode(node.name(), outdated.get().patch()));
         }
         if (outdated.isEmpty()
                 || !restartReasons(desired, object.flatMap(NodeObjects::flags), overrides, process, context)

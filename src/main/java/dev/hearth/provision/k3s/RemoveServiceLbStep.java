@@ -8,7 +8,6 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -16,6 +15,7 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
@@ -53,19 +53,14 @@ record RemoveServiceLbStep(ClusterSpec spec, StepPorts ports) implements Step {
         spec.servers().forEach(server -> context.requireSucceeded(StepIds.reload(server)));
         return new ProbeResult.Drifted(
                 LocalizableMessage.list(leftovers),
-                leftovers.stream()
-                        .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
-                        .toList());
+                leftovers.stream().map(ObjectChanges::remove).toList());
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (ObjectRef ref : findLeftovers(context)) {
             context.log(MessageKey.DELETING.of(ref));
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().delete(ref);
-                return ref;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().delete(ref));
         }
     }
 

@@ -30,6 +30,7 @@ import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepIds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,9 +82,8 @@ record ReplaceNodeStep(ClusterSpec spec, NodeSpec node, StepPorts ports) impleme
                     Problem.blocking(ProblemCode.K3S_NODE_NAME_TAKEN, Map.of("node", node.name()))
                             .withDetail(String.join(", ", existing.get().internalIps())));
         }
-        List<PlannedChange> changes = new ArrayList<>(stale.stream()
-                .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
-                .toList());
+        List<PlannedChange> changes =
+                new ArrayList<>(stale.stream().map(ObjectChanges::remove).toList());
         if (ports.shell(node).unitState(NodeConfigs.unitName(node)).isStarted()) {
             changes.add(new PlannedChange(
                     PlannedChange.Verb.RESTART, NodeConfigs.unitName(node) + ".service", node.name()));
@@ -127,10 +127,7 @@ record ReplaceNodeStep(ClusterSpec spec, NodeSpec node, StepPorts ports) impleme
                 .forEach(volume -> context.log(MessageKey.PERMANENT_LOSS.of(MessageKey.VOLUME_DATA.of(volume))));
         for (ObjectRef ref : staleObjects(findNode(context), context)) {
             context.log(MessageKey.DELETING.of(ref));
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().delete(ref);
-                return ref;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().delete(ref));
         }
     }
 

@@ -76,8 +76,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
     @Override
     public List<PlannedChange> plannedChanges() {
         return manifests(VipInterfaces.DEFAULT_ROUTE, EtcdTiming.planned(spec)).stream()
-                .map(manifest -> new PlannedChange(
-                        PlannedChange.Verb.CREATE, manifest.ref().toString(), "cluster"))
+                .map(manifest -> ObjectChanges.create(manifest.ref()))
                 .toList();
     }
 
@@ -91,8 +90,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
         boolean drifted = false;
         Target target = findTarget(api, context);
         List<KubernetesManifest> manifests = target.manifests();
-        target.obsolete()
-                .forEach(ref -> changes.add(new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster")));
+        target.obsolete().forEach(ref -> changes.add(ObjectChanges.remove(ref)));
         List<KubernetesApi.ApplyState> found = Parallel.map(manifests, api::compare);
         for (int i = 0; i < found.size(); i++) {
             String object = manifests.get(i).ref().toString();
@@ -174,17 +172,11 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
         Target target = ApiFailover.call(spec, ports, context, api -> findTarget(api, context));
         for (ObjectRef obsolete : target.obsolete()) {
             context.log(MessageKey.DELETING.of(obsolete));
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().delete(obsolete);
-                return obsolete;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().delete(obsolete));
         }
         for (KubernetesManifest manifest : target.manifests()) {
             context.log(MessageKey.APPLYING.of(manifest.ref()));
-            ApiFailover.call(spec, ports, context, api -> {
-                api.apply(manifest);
-                return manifest;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.apply(manifest));
         }
     }
 

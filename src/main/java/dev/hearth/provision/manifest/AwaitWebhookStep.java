@@ -8,7 +8,7 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesApi;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * @param sample a valid object for a server-side dry run; it is never stored
  */
 public record AwaitWebhookStep(StepInfo info, KubernetesManifest sample, ClusterSpec spec, StepPorts ports)
-        implements Step, ScriptExportable {
+        implements ReadOnlyStep, ScriptExportable {
     /**
      * Matches the errors of a webhook call that was lost in the network. Unlike a refused connection while the pod is
      * starting, these errors do not go away by waiting (docs/facts.md, cert-manager: webhook).
@@ -60,10 +60,5 @@ public record AwaitWebhookStep(StepInfo info, KubernetesManifest sample, Cluster
     public void writeScript(ScriptSection script) {
         script.await(
                 "the admission webhook is ready", "admitted", script.defineObjects(script.name(), List.of(sample)));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: the component is starting.
     }
 }

@@ -14,6 +14,7 @@ import dev.hearth.provision.argocd.manifest.GitOpsLayout;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.GitOpsRepository.FileState;
 import dev.hearth.provision.context.GitOpsRepository.ObsoleteObject;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -90,10 +91,7 @@ public record PrunePlan(List<Row> rows) {
                 .filter(Row::hasFileToRemove)
                 .forEach(row -> changes.add(
                         new PlannedChange(PlannedChange.Verb.REMOVE, row.ref().toString(), "repository")));
-        rows.stream()
-                .filter(Row::isRemovable)
-                .forEach(row -> changes.add(
-                        new PlannedChange(PlannedChange.Verb.REMOVE, row.ref().toString(), "cluster")));
+        rows.stream().filter(Row::isRemovable).forEach(row -> changes.add(ObjectChanges.remove(row.ref())));
         return changes;
     }
 

@@ -11,8 +11,8 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesApi;
@@ -31,7 +31,7 @@ import java.util.Optional;
 
 /** Checks whether a copy of a recovery kit could restore this cluster. Read-only. */
 record CheckRecoveryKitStep(Path file, SecretRef passphrase, ClusterSpec spec, StepPorts ports, RecoveryStorage storage)
-        implements Step {
+        implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -89,10 +89,5 @@ record CheckRecoveryKitStep(Path file, SecretRef passphrase, ClusterSpec spec, S
                 : new ProbeResult.Impossible(Problem.blocking(ProblemCode.KIT_STALE)
                         .withArg("path", file)
                         .withArg("found", LocalizableMessage.list(stale)));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

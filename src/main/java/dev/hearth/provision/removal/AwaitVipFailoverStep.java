@@ -10,8 +10,8 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.LocalNetwork;
@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Waits until the API server is reachable at the VIP, which moves when its holder is removed. */
-record AwaitVipFailoverStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) implements Step {
+record AwaitVipFailoverStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -54,10 +54,5 @@ record AwaitVipFailoverStep(ClusterSpec remaining, NodeSpec departing, StepPorts
                         LocalizableMessage.list(MessageKey.VIP_REACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)))
                 : ProbeResult.needed(
                         LocalizableMessage.list(MessageKey.UNREACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: kube-vip moves the VIP.
     }
 }

@@ -10,8 +10,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.cluster.NodeVolumes;
@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * Rejects a removal that would lose volumes, unless the user has accepted that. A failure to list the volumes is never
  * treated as having none.
  */
-record CheckLocalVolumesStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports) implements Step {
+record CheckLocalVolumesStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports)
+        implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         NodeSpec departing = removal.node();
@@ -59,10 +60,5 @@ record CheckLocalVolumesStep(ClusterSpec remaining, NodeRemovalRequest removal, 
                         .withDetail(volumes.stream()
                                 .map(each -> "PersistentVolume " + each.name() + ": " + each.path())
                                 .collect(Collectors.joining("\n"))));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

@@ -9,8 +9,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -26,7 +26,7 @@ import java.util.Map;
  * Counts the servers that are really up and rejects a removal that would lose quorum. A removal that only reduces fault
  * tolerance must be accepted by the user.
  */
-record CheckQuorumStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports) implements Step {
+record CheckQuorumStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPorts ports) implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -68,10 +68,5 @@ record CheckQuorumStep(ClusterSpec remaining, NodeRemovalRequest removal, StepPo
 
     private static ProbeResult satisfied(ClusterMembers members, LocalizableMessage evidence) {
         return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.MEMBERS_BEFORE, members), evidence);
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

@@ -9,8 +9,8 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.cluster.UnplannedNodes;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * computer. Those nodes would be left with k3s and its data but without a cluster. An unreachable cluster, such as a
  * half-uninstalled one, does not block the run.
  */
-record CheckUnplannedNodesStep(ClusterSpec spec, StepPorts ports) implements Step {
+record CheckUnplannedNodesStep(ClusterSpec spec, StepPorts ports) implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -50,10 +50,5 @@ record CheckUnplannedNodesStep(ClusterSpec spec, StepPorts ports) implements Ste
                         .orElseGet(() -> ProbeResult.satisfied(MessageKey.ALL_NODES_PLANNED.of(nodes.size()))))
                 .orElseGet(() -> ProbeResult.satisfied(MessageKey.NODES_NOT_LISTED.of(
                         spec.nodes().stream().map(NodeSpec::name).toList())));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

@@ -15,13 +15,9 @@ import dev.hearth.provision.step.StepInfos;
 import java.util.List;
 
 /** Deletes the local state that marks the cluster as existing, once k3s is gone from all nodes. */
-final class ClearLocalStateStep implements Step {
-    private final List<Edge> edges;
-    private final LocalClusterState localState;
-
-    ClearLocalStateStep(List<Edge> edges, LocalClusterState localState) {
-        this.edges = List.copyOf(edges);
-        this.localState = localState;
+record ClearLocalStateStep(List<Edge> edges, LocalClusterState localState) implements Step {
+    ClearLocalStateStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

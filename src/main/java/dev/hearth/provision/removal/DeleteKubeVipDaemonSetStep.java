@@ -10,7 +10,6 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -24,6 +23,7 @@ import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.RunningKubeVip;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.VipInterfaces;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,18 +62,15 @@ final class DeleteKubeVipDaemonSetStep implements Step {
         return ApiFailover.call(remaining, ports, context, api -> api.objects().get(daemonSet))
                         .isEmpty()
                 ? ProbeResult.satisfied(MessageKey.NOTHING_TO_REMOVE.of())
-                : ProbeResult.needed(
-                        LocalizableMessage.verbatim(daemonSet.toString()),
-                        new PlannedChange(PlannedChange.Verb.REMOVE, daemonSet.toString(), "cluster"));
+                : ProbeResult.needed(LocalizableMessage.verbatim(daemonSet), ObjectChanges.remove(daemonSet));
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         context.log(MessageKey.DELETING.of(daemonSet));
-        ApiFailover.call(remaining, ports, context, api -> {
+        ApiFailover.run(remaining, ports, context, api -> {
             updateSharedDaemonSet(api, context);
             api.objects().delete(daemonSet);
-            return daemonSet;
         });
     }
 

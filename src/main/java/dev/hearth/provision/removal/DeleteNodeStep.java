@@ -20,6 +20,7 @@ import dev.hearth.provision.cluster.NodeObjects;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,12 +52,8 @@ record DeleteNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports
     @Override
     public List<PlannedChange> plannedChanges() {
         return List.of(
-                new PlannedChange(
-                        PlannedChange.Verb.REMOVE, NodeObjects.node(departing).toString(), "cluster"),
-                new PlannedChange(
-                        PlannedChange.Verb.REMOVE,
-                        NodeObjects.password(departing).toString(),
-                        "cluster"));
+                ObjectChanges.remove(NodeObjects.node(departing)),
+                ObjectChanges.remove(NodeObjects.password(departing)));
     }
 
     @Override
@@ -73,11 +70,8 @@ record DeleteNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports
         if (ApiFailover.call(remaining, ports, context, api -> api.objects().get(NodeObjects.password(departing)))
                 .isPresent()) {
             return ProbeResult.needed(
-                    LocalizableMessage.verbatim(NodeObjects.password(departing).toString()),
-                    new PlannedChange(
-                            PlannedChange.Verb.REMOVE,
-                            NodeObjects.password(departing).toString(),
-                            "cluster"));
+                    LocalizableMessage.verbatim(NodeObjects.password(departing)),
+                    ObjectChanges.remove(NodeObjects.password(departing)));
         }
         return ProbeResult.satisfied(LocalizableMessage.list(
                 MessageKey.NOT_FOUND.of(NodeObjects.node(departing)),
@@ -90,10 +84,7 @@ record DeleteNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (ObjectRef each : List.of(NodeObjects.node(departing), NodeObjects.password(departing))) {
             context.log(MessageKey.DELETING.of(each));
-            ApiFailover.call(remaining, ports, context, api -> {
-                api.objects().delete(each);
-                return each;
-            });
+            ApiFailover.run(remaining, ports, context, api -> api.objects().delete(each));
         }
     }
 }

@@ -11,8 +11,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -32,7 +32,7 @@ import java.util.Set;
  * run on it. A node that Kubernetes reports as Ready must be reachable over SSH, because k3s has to be stopped on it or
  * it would rejoin as soon as its Node is deleted.
  */
-record InspectDepartingNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) implements Step {
+record InspectDepartingNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) implements ReadOnlyStep {
     private static final Set<ProblemCode> UNREACHABLE_CODES = Set.of(
             ProblemCode.SSH_UNREACHABLE,
             ProblemCode.SSH_REFUSED,
@@ -90,10 +90,5 @@ record InspectDepartingNodeStep(ClusterSpec remaining, NodeSpec departing, StepP
                         .withArg("node", departing.name())
                         .withArg("host", departing.access().host())
                         .withDetail(failure.detail()));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: Kubernetes marks the node NotReady by itself.
     }
 }

@@ -20,6 +20,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.cluster.VolumeObject;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,8 +57,7 @@ record ReplaceLostVolumesStep(ClusterSpec remaining, NodeSpec departing, StepPor
         }
         List<PlannedChange> changes = new ArrayList<>();
         for (VolumeObject volume : lost) {
-            changes.add(new PlannedChange(
-                    PlannedChange.Verb.REMOVE, volume.object().ref().toString(), "cluster"));
+            changes.add(ObjectChanges.remove(volume.object().ref()));
             if (volume.claim().isPresent()) {
                 changes.add(new PlannedChange(
                         PlannedChange.Verb.CREATE, MessageKey.EMPTY_VOLUME.of(volume.describe(List.of())), "cluster"));
@@ -116,10 +116,7 @@ record ReplaceLostVolumesStep(ClusterSpec remaining, NodeSpec departing, StepPor
     /** The finalizers would wait for pods on the deleted Node. */
     private void delete(ObjectRef ref, StepContext context) throws ProblemException, InterruptedException {
         context.log(MessageKey.DELETING.of(ref));
-        ApiFailover.call(remaining, ports, context, api -> {
-            api.objects().forceDelete(ref);
-            return ref;
-        });
+        ApiFailover.run(remaining, ports, context, api -> api.objects().forceDelete(ref));
     }
 
     private static KubernetesManifest unbound(LiveObject claim) {

@@ -24,22 +24,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Removes k3s, kube-vip and Hearth's files from a node, and checks for leftovers. */
-final class UninstallK3sStep implements Step {
-    private final ClusterSpec spec;
-    private final NodeSpec node;
-    private final List<Edge> edges;
-    private final StepPorts ports;
-
-    /**
-     * @param edges includes an edge to the step that gathers the node's facts; a node without facts is considered dead
-     *     and is skipped
-     */
-    UninstallK3sStep(ClusterSpec spec, NodeSpec node, List<Edge> edges, StepPorts ports) {
-        this.spec = spec;
-        this.node = node;
-        this.edges = List.copyOf(edges);
-        this.ports = ports;
+/**
+ * Removes k3s, kube-vip and Hearth's files from a node, and checks for leftovers.
+ *
+ * @param edges includes an edge to the step that gathers the node's facts; a node without facts is considered dead and
+ *     is skipped
+ */
+record UninstallK3sStep(ClusterSpec spec, NodeSpec node, List<Edge> edges, StepPorts ports) implements Step {
+    UninstallK3sStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

@@ -14,15 +14,10 @@ import dev.hearth.provision.step.StepInfos;
 import java.util.List;
 
 /** Removes nodes from the plan file. This comes last, because the operation can be rerun only while they are listed. */
-public final class UpdatePlanFileStep implements Step {
-    private final List<String> nodes;
-    private final List<Edge> edges;
-    private final PlanFileNodeList inventory;
-
-    public UpdatePlanFileStep(List<String> nodes, List<Edge> edges, PlanFileNodeList inventory) {
-        this.nodes = List.copyOf(nodes);
-        this.edges = List.copyOf(edges);
-        this.inventory = inventory;
+public record UpdatePlanFileStep(List<String> nodes, List<Edge> edges, PlanFileNodeList inventory) implements Step {
+    public UpdatePlanFileStep {
+        nodes = List.copyOf(nodes);
+        edges = List.copyOf(edges);
     }
 
     @Override

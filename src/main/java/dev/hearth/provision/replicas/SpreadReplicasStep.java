@@ -8,7 +8,6 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -17,6 +16,7 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
@@ -71,9 +71,7 @@ public final class SpreadReplicasStep implements Step {
         return surplus.isEmpty() || context.wasApplied()
                 ? ProbeResult.satisfied(evidence)
                 : new ProbeResult.Needed(
-                        evidence,
-                        List.of(new PlannedChange(
-                                PlannedChange.Verb.REMOVE, surplus.get().ref().toString(), "cluster")));
+                        evidence, List.of(ObjectChanges.remove(surplus.get().ref())));
     }
 
     @Override

@@ -52,9 +52,6 @@ record RestartMarker(ClusterSpec spec, NodeSpec node, StepPorts ports) {
 
     private void annotate(Map<String, String> annotations, StepContext context)
             throws ProblemException, InterruptedException {
-        ApiFailover.call(spec, ports, context, api -> {
-            api.objects().annotate(NodeObjects.node(node), annotations);
-            return node;
-        });
+        ApiFailover.run(spec, ports, context, api -> api.objects().annotate(NodeObjects.node(node), annotations));
     }
 }

@@ -60,9 +60,6 @@ record UncordonNodeStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implem
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        ApiFailover.call(spec, ports, context, api -> {
-            api.objects().uncordon(node.name());
-            return node;
-        });
+        ApiFailover.run(spec, ports, context, api -> api.objects().uncordon(node.name()));
     }
 }

@@ -21,6 +21,7 @@ import dev.hearth.node.RestoreMarker;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.cluster.NodeObjects;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
@@ -81,9 +82,7 @@ final class DeleteOldNodesStep implements Step {
     }
 
     private static List<PlannedChange> removals(List<ObjectRef> objects) {
-        return objects.stream()
-                .map(object -> new PlannedChange(PlannedChange.Verb.REMOVE, object.toString(), "cluster"))
-                .toList();
+        return objects.stream().map(ObjectChanges::remove).toList();
     }
 
     @Override

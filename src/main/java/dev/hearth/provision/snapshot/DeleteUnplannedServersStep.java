@@ -9,7 +9,6 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -22,6 +21,7 @@ import dev.hearth.provision.cluster.NodeObjects;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.ClusterMembers;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.ObjectChanges;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -56,8 +56,7 @@ record DeleteUnplannedServersStep(ClusterSpec spec, StepId previousStep, StepPor
                         LocalizableMessage.verbatim(String.join(", ", names)),
                         names.stream()
                                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
-                                .map(object ->
-                                        new PlannedChange(PlannedChange.Verb.REMOVE, object.toString(), "cluster"))
+                                .map(object -> ObjectChanges.remove(object))
                                 .toList());
     }
 
@@ -67,10 +66,7 @@ record DeleteUnplannedServersStep(ClusterSpec spec, StepId previousStep, StepPor
                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
                 .toList()) {
             context.log(MessageKey.DELETING.of(object));
-            ApiFailover.call(spec, ports, context, api -> {
-                api.objects().delete(object);
-                return object;
-            });
+            ApiFailover.run(spec, ports, context, api -> api.objects().delete(object));
         }
     }
 

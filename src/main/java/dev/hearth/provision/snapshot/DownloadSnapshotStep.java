@@ -77,9 +77,8 @@ record DownloadSnapshotStep(ClusterSpec spec, String prefix, SnapshotFile file, 
             // After a rebuild, the file may be the only copy of the earlier cluster's data.
             if (!K3sTokens.caHashPrefix(stored.token())
                     .equals(K3sTokens.caHashPrefix(context.require(OutputKeys.TOKEN)))) {
-                return new ProbeResult.Impossible(Problem.blocking(
-                        ProblemCode.SNAPSHOT_FILE_IN_USE,
-                        Map.of("path", file.path().toString())));
+                return new ProbeResult.Impossible(
+                        Problem.blocking(ProblemCode.SNAPSHOT_FILE_IN_USE).withArg("path", file.path()));
             }
             if (context.wasApplied() && stored.name().startsWith(prefix + "-")) {
                 return ProbeResult.satisfied(

@@ -33,20 +33,12 @@ import java.util.Map;
  * Resets the cluster so that the server with the snapshot is its only member, with the snapshot's content. k3s moves
  * the previous data aside.
  */
-final class ResetClusterStep implements Step {
+record ResetClusterStep(ClusterSpec spec, String snapshot, List<Edge> edges, StepPorts ports) implements Step {
     /** The file contains the token, so it is on a file system that does not survive a reboot. */
     private static final String CONFIG = "/run/hearth/reset.yaml";
 
-    private final ClusterSpec spec;
-    private final String snapshot;
-    private final List<Edge> edges;
-    private final StepPorts ports;
-
-    ResetClusterStep(ClusterSpec spec, String snapshot, List<Edge> edges, StepPorts ports) {
-        this.spec = spec;
-        this.snapshot = snapshot;
-        this.edges = List.copyOf(edges);
-        this.ports = ports;
+    ResetClusterStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

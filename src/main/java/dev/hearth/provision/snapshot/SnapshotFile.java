@@ -143,7 +143,8 @@ public record SnapshotFile(Path path, Secret passphrase, SnapshotFileStore store
     }
 
     private ProblemException unreadable(String detail) {
-        return Problem.blocking(ProblemCode.SNAPSHOT_FILE_UNREADABLE, Map.of("path", path.toString()))
+        return Problem.blocking(ProblemCode.SNAPSHOT_FILE_UNREADABLE)
+                .withArg("path", path)
                 .withDetail(detail)
                 .asException();
     }

@@ -30,15 +30,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Starts k3s on the restored server and waits until its API server responds. */
-final class StartRestoredServerStep implements Step {
-    private final ClusterSpec spec;
-    private final List<Edge> edges;
-    private final StepPorts ports;
-
-    StartRestoredServerStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) {
-        this.spec = spec;
-        this.edges = List.copyOf(edges);
-        this.ports = ports;
+record StartRestoredServerStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) implements Step {
+    StartRestoredServerStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

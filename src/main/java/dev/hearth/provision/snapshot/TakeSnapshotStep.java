@@ -23,18 +23,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes an etcd snapshot on a running server, unless one with that name exists. */
-public final class TakeSnapshotStep implements Step {
+/**
+ * Takes an etcd snapshot on a running server, unless one with that name exists.
+ *
+ * @param name the snapshot name without node and timestamp, which k3s appends
+ */
+public record TakeSnapshotStep(String name, List<Edge> edges, StepPorts ports) implements Step {
     public static final StepId ID = StepId.of("cluster/snapshot");
-    private final String name;
-    private final List<Edge> edges;
-    private final StepPorts ports;
 
-    /** @param name the snapshot name without node and timestamp, which k3s appends */
-    public TakeSnapshotStep(String name, List<Edge> edges, StepPorts ports) {
-        this.name = name;
-        this.edges = List.copyOf(edges);
-        this.ports = ports;
+    public TakeSnapshotStep {
+        edges = List.copyOf(edges);
     }
 
     @Override

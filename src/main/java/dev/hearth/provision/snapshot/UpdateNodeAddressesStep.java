@@ -29,32 +29,24 @@ import java.util.function.Function;
  * Corrects the IP address of restored Nodes whose machine now has another one. The network policy controller of k3s
  * reads it from the Node, and ends k3s with "failed to find interface with specified node ip" before the cloud
  * controller can update it. The API server may therefore respond only for a few seconds at a time.
+ *
+ * @param server returns the restored server
+ * @param kubeconfig returns its kubeconfig, or empty if a resumed restore is already past this step
  */
-final class UpdateNodeAddressesStep implements Step {
+record UpdateNodeAddressesStep(
+        List<NodeSpec> nodes,
+        Function<StepContext, NodeSpec> server,
+        Function<StepContext, Optional<Secret>> kubeconfig,
+        StepPorts ports)
+        implements Step {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** A k3s that has already read the old address exits within this time. */
     private static final Duration STABLE_AFTER = Duration.ofSeconds(20);
 
-    private final List<NodeSpec> nodes;
-    private final Function<StepContext, NodeSpec> server;
-    private final Function<StepContext, Optional<Secret>> kubeconfig;
-    private final StepPorts ports;
-
-    /**
-     * @param server returns the restored server
-     * @param kubeconfig returns its kubeconfig, or empty if a resumed restore is already past this step
-     */
-    UpdateNodeAddressesStep(
-            List<NodeSpec> nodes,
-            Function<StepContext, NodeSpec> server,
-            Function<StepContext, Optional<Secret>> kubeconfig,
-            StepPorts ports) {
-        this.nodes = List.copyOf(nodes);
-        this.server = server;
-        this.kubeconfig = kubeconfig;
-        this.ports = ports;
+    UpdateNodeAddressesStep {
+        nodes = List.copyOf(nodes);
     }
 
     @Override

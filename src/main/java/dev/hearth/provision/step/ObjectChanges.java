@@ -9,9 +9,12 @@ import dev.hearth.engine.plan.PlannedChange;
 public final class ObjectChanges {
     private ObjectChanges() {}
 
-    /** Returns the change for a new object in the cluster. */
     public static PlannedChange create(ObjectRef object) {
         return new PlannedChange(PlannedChange.Verb.CREATE, object.toString(), "cluster");
+    }
+
+    public static PlannedChange remove(ObjectRef object) {
+        return new PlannedChange(PlannedChange.Verb.REMOVE, object.toString(), "cluster");
     }
 
     /** Returns the change for an update of an existing object. Updating a DaemonSet restarts its pod on every node. */

@@ -7,7 +7,7 @@ import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesObjects;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * Waits until Traefik's Service has its IP address, a node announces it on the LAN (another node gets an ARP reply),
  * and the workstation can connect. Kubernetes alone cannot show whether an assigned address is announced.
  */
-record AwaitIngressIpStep(StepInfo info, ClusterSpec spec, StepPorts ports) implements Step, ScriptExportable {
+record AwaitIngressIpStep(StepInfo info, ClusterSpec spec, StepPorts ports) implements ReadOnlyStep, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 planned = spec.addresses().traefik();
@@ -67,11 +67,6 @@ record AwaitIngressIpStep(StepInfo info, ClusterSpec spec, StepPorts ports) impl
                 TraefikManifests.SERVICE.namespace(),
                 TraefikManifests.SERVICE.name(),
                 spec.addresses().traefik());
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: MetalLB assigns and announces the address.
     }
 
     /**

@@ -9,7 +9,7 @@ import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesObjects;
@@ -24,7 +24,8 @@ import java.util.Optional;
  * Verifies from the workstation that Traefik presents the cluster's wildcard certificate, redirects HTTP to HTTPS and
  * sends the security headers.
  */
-record VerifyHttpsStep(StepInfo info, ClusterSpec spec, PlatformSpec platform, StepPorts ports) implements Step {
+record VerifyHttpsStep(StepInfo info, ClusterSpec spec, PlatformSpec platform, StepPorts ports)
+        implements ReadOnlyStep {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
     @Override
@@ -67,11 +68,6 @@ record VerifyHttpsStep(StepInfo info, ClusterSpec spec, PlatformSpec platform, S
                 MessageKey.VALID_UNTIL.of(presented.get().notAfter().toString().substring(0, 10)),
                 MessageKey.HTTPS_VERIFIED.of(
                         httpResponse.get().status(), response.get().status())));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The verification is read-only.
     }
 
     /**

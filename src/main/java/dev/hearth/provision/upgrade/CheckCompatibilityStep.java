@@ -14,8 +14,8 @@ import dev.hearth.domain.release.KubernetesMinor;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
@@ -39,7 +39,7 @@ import java.util.TreeSet;
  * uses an API that it removes. If the minor version stays the same, it checks that it is not too old for the new
  * components.
  */
-record CheckCompatibilityStep(ClusterSpec spec, UpgradeTarget target, StepPorts ports) implements Step {
+record CheckCompatibilityStep(ClusterSpec spec, UpgradeTarget target, StepPorts ports) implements ReadOnlyStep {
     static final StepId ID = StepId.of("cluster/compatibility");
 
     @Override
@@ -155,10 +155,5 @@ record CheckCompatibilityStep(ClusterSpec spec, UpgradeTarget target, StepPorts 
 
     private static Problem problem(ProblemCode code, KubernetesMinor minor, Collection<String> found) {
         return Problem.blocking(code, Map.of("version", minor.toString(), "found", String.join(", ", found)));
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

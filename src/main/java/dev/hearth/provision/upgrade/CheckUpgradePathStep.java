@@ -10,8 +10,8 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.K3sVersion;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesApi;
@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks that no node would be downgraded or skip a minor version. */
-record CheckUpgradePathStep(ClusterSpec spec, String version, StepPorts ports) implements Step {
+record CheckUpgradePathStep(ClusterSpec spec, String version, StepPorts ports) implements ReadOnlyStep {
     @Override
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.ACCESS, "api")));
@@ -62,10 +62,5 @@ record CheckUpgradePathStep(ClusterSpec spec, String version, StepPorts ports) i
         }
         return Optional.of(
                 K3sVersion.isSameMinor(running, version) ? ProblemCode.K3S_DOWNGRADE : ProblemCode.K3S_OTHER_MINOR);
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // The check is read-only.
     }
 }

@@ -19,13 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Access to the objects of the simulated cluster, which are stored as they were applied. */
-public final class SimulatedClusterObjects implements KubernetesObjects {
-    private final Server server;
-
-    public SimulatedClusterObjects(Server server) {
-        this.server = server;
-    }
-
+public record SimulatedClusterObjects(Server server) implements KubernetesObjects {
     /** The API server that handles requests at the client's address. */
     @FunctionalInterface
     public interface Server {

@@ -14,14 +14,9 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** The simulated LAN, 192.168.5.0/24, as seen from a workstation at 192.168.5.2. */
-public final class SimulatedNetwork implements LocalNetwork {
+public record SimulatedNetwork(SimulatedWorld world) implements LocalNetwork {
     private static final Duration ROUND_TRIP = Duration.ofMillis(2);
     private static final Cidr LAN = Cidr.of("192.168.5.0/24");
-    private final SimulatedWorld world;
-
-    public SimulatedNetwork(SimulatedWorld world) {
-        this.world = world;
-    }
 
     @Override
     public List<LocalInterface> interfaces() {

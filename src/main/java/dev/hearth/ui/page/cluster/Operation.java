@@ -92,12 +92,9 @@ abstract non-sealed class Operation implements MaintenanceViewModel.Dialog {
     /** Returns the text at {@link #textKey} plus the suffix. */
     final String text(String suffix) {
         Map<String, String> values = new HashMap<>(Map.of(
-                "name",
-                spec.name(),
-                "vip",
-                spec.addresses().vip().toString(),
-                "node",
-                context.action().node()));
+                "name", spec.name(),
+                "vip", spec.addresses().vip().toString(),
+                "node", context.action().node()));
         values.putAll(textArguments());
         return context.page().texts().get(textKey() + suffix, values);
     }

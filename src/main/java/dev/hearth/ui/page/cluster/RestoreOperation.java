@@ -94,7 +94,7 @@ final class RestoreOperation extends Operation {
                                     Map.of("volume", volume.title(), "path", volume.path()))));
         });
         if (!lostServers.isEmpty()) {
-            Map<String, String> lost = Map.of("nodes", String.join(", ", lostServers));
+            Map<String, ?> lost = Map.of("nodes", lostServers);
             form.note(
                     "lost-servers",
                     true,
