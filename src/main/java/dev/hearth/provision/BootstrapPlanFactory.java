@@ -175,7 +175,7 @@ public final class BootstrapPlanFactory {
                 Edge.hard(PlatformStepIds.CERTIFICATE, "accounts"), Edge.ordering(PlatformStepIds.ARGO_CD_UI, "order"));
         steps.add(RecoverySteps.completeKitStep(spec, platform, kitEdges, ports, storage));
         steps.add(new VerifyHealthStep(planned, steps, spec, releases, ports));
-        return steps;
+        return spec.order() == StepOrder.KEEP ? AfterCertificateStep.wrapIn(steps, applications, spec, ports) : steps;
     }
 
     /** Returns recommended edges to the steps that none of the others requires. Waiting for them waits for all. */

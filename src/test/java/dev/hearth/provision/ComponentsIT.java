@@ -70,6 +70,7 @@ class ComponentsIT {
 
     private SimulatedHomelab homelab;
     private ClusterSpec spec;
+    private String order = "keep";
 
     @BeforeEach
     void setUp() throws Exception {
@@ -86,7 +87,7 @@ class ComponentsIT {
     }
 
     private void useCertificates(ClusterDraft.Certificates certificates) throws Exception {
-        ClusterDraft draft = homelab.draft();
+        ClusterDraft draft = homelab.draft().withText("advanced.order", order);
         draft = draft.withPlatform(draft.platform()
                 .withScope("platform")
                 .withCertificates(certificates)
@@ -176,20 +177,21 @@ class ComponentsIT {
 
     @Test
     void overlapInstallsLaterComponentsDuringChallenges() throws Exception {
+        order = "overlap";
         useAcme();
-        Plan plan = Plan.of(plan(Components.ALL, SimulatorFixtures.RELEASES).steps(), false);
+        Plan plan = plan(Components.ALL, SimulatorFixtures.RELEASES);
 
         assertTrue(awaitedBy(plan, PlatformStepIds.HTTPS).contains(PlatformStepIds.CERTIFICATE));
         assertFalse(awaitedBy(plan, PlatformStepIds.ARGO_CD_UI).contains(PlatformStepIds.CERTIFICATE));
     }
 
-    /** Returns the steps that must have succeeded before the given one starts. */
+    /** Returns the steps that must have ended before the given one starts. */
     private static Set<StepId> awaitedBy(Plan plan, StepId id) {
         Set<StepId> awaited = new HashSet<>(Set.of(id));
         for (Step step : plan.steps().reversed()) {
             if (awaited.contains(step.info().id())) {
                 step.info().edges().stream()
-                        .filter(edge -> plan.isEnforced(edge) && edge.strength() != Edge.Strength.SETTLED)
+                        .filter(edge -> plan.isEnforced(edge))
                         .forEach(edge -> awaited.add(edge.dependency()));
             }
         }

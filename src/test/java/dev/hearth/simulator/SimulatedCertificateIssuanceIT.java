@@ -32,6 +32,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.BootstrapPlanFactory;
 import dev.hearth.provision.Components;
+import dev.hearth.provision.argocd.manifest.ArgoCdManifests;
 import dev.hearth.provision.certmanager.CertManagerComponent;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.CertManagerManifests;
@@ -168,6 +169,29 @@ class SimulatedCertificateIssuanceIT {
         homelab.setFault(SimulatedFault.ACME_RATE_LIMIT, false);
         assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
         assertEquals(List.of("cluster/certificate"), appliedSteps().subList(0, 1));
+    }
+
+    @Test
+    void repairsOtherComponentsWhileCertificateCannotBeIssued() throws Exception {
+        assertEquals(RunEvent.Outcome.READY, apply(withRoute53()), this::describeFailures);
+        homelab.setFault(SimulatedFault.ACME_RATE_LIMIT, true);
+        objects().delete(TraefikManifests.CERTIFICATE);
+        List<ObjectRef> deleted = List.of(
+                new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
+                TraefikManifests.DEPLOYMENT,
+                ArgoCdManifests.SERVER);
+        for (ObjectRef each : deleted) {
+            objects().delete(each);
+        }
+
+        assertEquals(RunEvent.Outcome.FAILED, apply(withRoute53()));
+
+        assertEquals(
+                List.of(ProblemCode.ACME_RATE_LIMITED),
+                problems().stream().map(Problem::code).toList());
+        for (ObjectRef each : deleted) {
+            assertTrue(objects().get(each).isPresent(), each::toString);
+        }
     }
 
     @Test

@@ -92,9 +92,8 @@ class RunSummaryReplayIT {
     @Test
     void showsOverlappingComponentsTogether() throws Exception {
         try (SimulatedCluster cluster = cluster(3, true, true)) {
-            PreparedPlan sequential = plan(cluster);
-            List<RunSummary> summaries = runAndReplay(
-                    cluster, sequential.withPlan(Plan.of(sequential.plan().steps(), false)), false);
+            cluster.draft.set(cluster.draft.get().withText("advanced.order", "overlap"));
+            List<RunSummary> summaries = runAndReplay(cluster, plan(cluster), false);
 
             assertTrue(summaries.stream()
                     .anyMatch(summary -> state(summary, ComponentId.CERT_MANAGER) == ProgressState.INSTALLING
@@ -217,7 +216,8 @@ class RunSummaryReplayIT {
                 1,
                 !recorded.contains(StepId.of(WellKnownStepIds.PRIVATE_CA)),
                 recorded.contains(StepId.of(WellKnownStepIds.AUTO_SYNC)))) {
-            cluster.draft.set(cluster.draft.get().withNodes(nodes));
+            cluster.draft.set(
+                    cluster.draft.get().withNodes(nodes).withText("advanced.order", sequential ? "keep" : "overlap"));
             PreparedPlan today = plan(cluster);
             return today.withPlan(Plan.of(
                     today.plan().steps().stream()
