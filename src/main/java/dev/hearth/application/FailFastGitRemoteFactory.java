@@ -47,6 +47,11 @@ record FailFastGitRemoteFactory(GitRemoteFactory remotes, Problem problem) imple
         }
 
         @Override
+        public Optional<String> defaultBranch() throws ProblemException {
+            throw problem.asException();
+        }
+
+        @Override
         public SortedMap<String, String> files(String branch) throws ProblemException {
             throw problem.asException();
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
+import dev.hearth.domain.platform.GitOwnershipMarker;
+import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import java.util.List;
@@ -16,6 +18,24 @@ import java.util.TreeMap;
 public interface GitRemote extends AutoCloseable {
     /** Returns the commit of each branch. The map is empty if the repository has no branches. */
     SortedMap<String, String> heads() throws ProblemException, InterruptedException;
+
+    /** Returns the branch that the server's HEAD names, or empty if it does not exist. */
+    default Optional<String> defaultBranch() throws ProblemException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the target's branch or, if it names none, the repository's default branch. Earlier releases used
+     * {@code main} in that case, so a cluster that syncs from it keeps it.
+     */
+    default String resolveBranch(GitTarget target) throws ProblemException, InterruptedException {
+        if (!target.branch().isEmpty()) {
+            return target.branch();
+        }
+        String main = GitTarget.INITIAL_BRANCH;
+        Optional<String> other = defaultBranch().filter(branch -> !branch.equals(main));
+        return other.isEmpty() || GitOwnershipMarker.isManagedApartFrom(files(main), other.get()) ? main : other.get();
+    }
 
     /**
      * Returns the files of a branch by path, as UTF-8 text. A file that is too large to be a Kubernetes object has

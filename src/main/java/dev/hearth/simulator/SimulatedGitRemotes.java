@@ -40,6 +40,12 @@ record SimulatedGitRemotes(SimulatedWorld world, RemoteHosts hosts) implements G
         }
 
         @Override
+        public Optional<String> defaultBranch() throws ProblemException, InterruptedException {
+            connect();
+            return world.withLock(now -> world.cluster().git().defaultBranch());
+        }
+
+        @Override
         public SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException {
             connect();
             return world.withLock(now -> world.cluster()

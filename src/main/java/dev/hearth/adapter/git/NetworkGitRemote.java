@@ -67,6 +67,23 @@ final class NetworkGitRemote implements GitRemote {
         return withTransport(false, (repository, transport) -> branchHeads(listRefs(transport)));
     }
 
+    /** A bare repository's HEAD may name a branch that was never pushed. Its only branch then counts as the default. */
+    @Override
+    public Optional<String> defaultBranch() throws ProblemException, InterruptedException {
+        return withTransport(false, (repository, transport) -> {
+            try (FetchConnection connection = transport.openFetch()) {
+                List<Ref> branches = connection.getRefs().stream()
+                        .filter(ref -> ref.getName().startsWith(Constants.R_HEADS))
+                        .toList();
+                return Optional.ofNullable(connection.getRef(Constants.HEAD))
+                        .filter(head -> head.isSymbolic() && head.getObjectId() != null)
+                        .map(Ref::getTarget)
+                        .or(() -> branches.size() == 1 ? Optional.of(branches.getFirst()) : Optional.empty())
+                        .map(ref -> Repository.shortenRefName(ref.getName()));
+            }
+        });
+    }
+
     @Override
     public SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException {
         return snapshot(branch).files();

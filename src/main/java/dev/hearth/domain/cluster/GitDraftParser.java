@@ -81,7 +81,7 @@ record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
     /** Parses the branch name. It accepts a subset of git-check-ref-format that is sufficient for Hearth's branches. */
     private Optional<String> parseBranch() {
         return PastedText.isBlank(input.branch())
-                ? Optional.of("main")
+                ? Optional.of("")
                 : problems.parseOptional(
                         field("branch"),
                         input.branch(),

@@ -31,6 +31,16 @@ public final class GitOwnershipMarker {
     }
 
     /**
+     * Returns whether Hearth manages these files, and they are not a copy of those that it wrote to the other branch.
+     */
+    public static boolean isManagedApartFrom(Map<String, String> files, String otherBranch) {
+        return files.containsKey(FILE)
+                && files.getOrDefault("apps/manifests/root.yaml", "")
+                        .lines()
+                        .noneMatch(line -> line.strip().equals("targetRevision: " + otherBranch));
+    }
+
+    /**
      * Returns the cluster that owns the branch, or empty if that is the given cluster. An older marker file without a
      * cluster name counts as the given cluster's, so that a cluster that already syncs from the branch keeps it after a
      * Hearth upgrade.

@@ -7,6 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The Git repository that Argo CD syncs from. */
 public sealed interface GitTarget {
+    /** The branch of a local folder, and of an empty repository if the plan names none. */
+    String INITIAL_BRANCH = "main";
+
+    /** Returns the branch, or an empty string if the plan leaves it to the repository. */
+    default String branch() {
+        return INITIAL_BRANCH;
+    }
+
     /**
      * Returns whether the location is an scp-style remote ({@code [user@]host:path}) rather than a URL or a local path.
      * A single letter before the colon is a Windows drive.
@@ -28,7 +36,7 @@ public sealed interface GitTarget {
      * A repository accessed over SSH.
      *
      * @param url {@code ssh://git@host[:port]/path} or {@code git@host:path}
-     * @param branch the branch that Argo CD syncs from
+     * @param branch the branch that Argo CD syncs from; empty for the repository's default branch
      * @param key path of a private key with write access; if null, Hearth generates a deploy key in the cluster's
      *     folder
      * @param readCredential path of a private key with read-only access for Argo CD; if null, Argo CD gets Hearth's key

@@ -227,7 +227,7 @@ public final class ArgoCdSteps {
                 treeBuilder,
                 repository,
                 spec.name(),
-                RepositoryReadme.render(spec, platform, repository.url(), repository.branch()));
+                branch -> RepositoryReadme.render(spec, platform, repository.url(), branch));
     }
 
     private static Optional<String> findHostKey(PlannedGitRepository repository) throws ProblemException {

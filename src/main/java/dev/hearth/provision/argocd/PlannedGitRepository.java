@@ -16,13 +16,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The Git repository that the plan names.
- *
- * @param folder the local cluster folder
- */
-public record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path folder) {
-    private static final String FOLDER_BRANCH = "main";
+/** The Git repository that the plan names. */
+public final class PlannedGitRepository {
+    private final GitTarget target;
+    private final GitRemoteFactory git;
+    private final Path folder;
+    private volatile String branch;
+
+    /** @param folder the local cluster folder */
+    public PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path folder) {
+        this.target = target;
+        this.git = git;
+        this.folder = folder;
+        this.branch = target.branch();
+    }
 
     public GitRemote open() throws ProblemException {
         return git.open(target, folder);
@@ -89,12 +96,18 @@ public record PlannedGitRepository(GitTarget target, GitRemoteFactory git, Path 
         };
     }
 
-    public String branch() {
-        return switch (target) {
-            case GitTarget.Ssh ssh -> ssh.branch();
-            case GitTarget.Https https -> https.branch();
-            case GitTarget.Folder folder -> FOLDER_BRANCH;
-            case GitTarget.None() -> "";
-        };
+    /** Returns the branch that Argo CD syncs from. If the plan names none, the first call asks the Git host. */
+    public String branch() throws ProblemException, InterruptedException {
+        if (branch.isEmpty()) {
+            try (GitRemote remote = open()) {
+                branch = remote.resolveBranch(target);
+            }
+        }
+        return branch;
+    }
+
+    /** Names the repository without a request, so without its default branch. */
+    String describe() {
+        return (url() + " " + target.branch()).strip();
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -32,7 +33,11 @@ import java.util.stream.Collectors;
  * and asks the user what to do. Changes to files that the user has edited are merged.
  */
 record WriteRepositoryStep(
-        StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRepository repository, String cluster, String readme)
+        StepInfo info,
+        GitTreeBuilder treeBuilder,
+        PlannedGitRepository repository,
+        String cluster,
+        UnaryOperator<String> readmeForBranch)
         implements Step {
     private static final String OWN_BRANCH_PREFIX = "hearth/";
     private static final String README = "README.md";
@@ -42,13 +47,12 @@ record WriteRepositoryStep(
 
     @Override
     public List<PlannedChange> plannedChanges() {
-        return List.of(
-                new PlannedChange(PlannedChange.Verb.WRITE, repository.url() + " " + repository.branch(), "desktop"));
+        return List.of(new PlannedChange(PlannedChange.Verb.WRITE, repository.describe(), "desktop"));
     }
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        GitOpsLayout tree = treeBuilder.build(context);
+        GitOpsLayout tree = buildTree(context);
         try (GitRemote git = repository.open()) {
             BranchState state = inspect(git, tree);
             if (!state.changes().isEmpty()) {
@@ -88,7 +92,7 @@ record WriteRepositoryStep(
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
-        GitOpsLayout tree = treeBuilder.build(context);
+        GitOpsLayout tree = buildTree(context);
         try (GitRemote git = repository.open()) {
             BranchState state = inspect(git, tree);
             if (!state.changes().isEmpty()) {
@@ -102,6 +106,14 @@ record WriteRepositoryStep(
             if (state.foreign()) {
                 throw notEmptyProblem(state).asException();
             }
+        } catch (ProblemException e) {
+            throw withPublicKey(e);
+        }
+    }
+
+    private GitOpsLayout buildTree(StepContext context) throws ProblemException, InterruptedException {
+        try {
+            return treeBuilder.build(context);
         } catch (ProblemException e) {
             throw withPublicKey(e);
         }
@@ -170,7 +182,9 @@ record WriteRepositoryStep(
                 ? SECOND_README
                 : README;
         if (!branchFiles.containsKey(readmePath) || index.checksums().containsKey(readmePath)) {
-            desired.put(readmePath, desiredReadme(readmePath, branchFiles, index));
+            desired.put(
+                    readmePath,
+                    desiredReadme(readmeForBranch.apply(repository.branch()), readmePath, branchFiles, index));
         }
         SortedMap<String, String> mergeable = new TreeMap<>(desired);
         mergeable.keySet().removeIf(tree::belongsToUpgradedComponent);
@@ -203,7 +217,8 @@ record WriteRepositoryStep(
     /**
      * Keeps a README that Hearth wrote with the same settings, so that new wording alone is not reported as a change.
      */
-    private String desiredReadme(String path, SortedMap<String, String> branchFiles, ManagedFileIndex index) {
+    private static String desiredReadme(
+            String readme, String path, SortedMap<String, String> branchFiles, ManagedFileIndex index) {
         return Optional.ofNullable(branchFiles.get(path))
                 .filter(existing ->
                         Sha256.hexOf(existing).equals(index.checksums().get(path)))
@@ -216,7 +231,7 @@ record WriteRepositoryStep(
         return path.matches("(?i)(readme|licen[cs]e)(\\.[a-z]+)?|\\.gitignore|\\.gitattributes");
     }
 
-    private Problem notEmptyProblem(BranchState state) {
+    private Problem notEmptyProblem(BranchState state) throws ProblemException, InterruptedException {
         String found = abbreviate(state.existingFiles());
         Problem problem = Problem.blocking(
                 ProblemCode.GIT_NOT_EMPTY,

@@ -40,10 +40,7 @@ record CommitExampleAppStep(ExampleAppTarget target, String image) implements St
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        if (target.find(context, ExampleAppTarget.ROOT)
-                .filter(target::isSyncedBy)
-                .filter(ArgoCdManifests::hasAutoSync)
-                .isEmpty()) {
+        if (target.findSyncingRoot(context).filter(ArgoCdManifests::hasAutoSync).isEmpty()) {
             return new ProbeResult.Impossible(target.notSyncingProblem());
         }
         Set<String> missing = missingFiles(context).keySet();

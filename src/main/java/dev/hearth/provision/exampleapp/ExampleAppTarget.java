@@ -68,12 +68,13 @@ record ExampleAppTarget(ClusterSpec spec, PlatformSpec platform, PlannedGitRepos
         }
     }
 
-    /** Returns whether the root Application follows the branch of the plan. */
-    boolean isSyncedBy(LiveObject root) {
-        return new ApplicationStatus(root).syncsFrom(repository.url(), repository.branch());
+    /** Returns the root Application if it follows the branch of the plan. */
+    Optional<LiveObject> findSyncingRoot(StepContext context) throws ProblemException, InterruptedException {
+        String branch = repository.branch();
+        return find(context, ROOT).filter(root -> new ApplicationStatus(root).syncsFrom(repository.url(), branch));
     }
 
-    Problem notSyncingProblem() {
+    Problem notSyncingProblem() throws ProblemException, InterruptedException {
         return Problem.blocking(ProblemCode.ROOT_APPLICATION_NOT_SYNCING)
                 .withArg("url", repository.url())
                 .withArg("branch", repository.branch());

@@ -38,9 +38,7 @@ record RemoveExampleFilesStep(ExampleAppTarget target) implements Step {
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
-        if (target.find(context, ExampleAppTarget.ROOT)
-                .filter(target::isSyncedBy)
-                .isEmpty()) {
+        if (target.findSyncingRoot(context).isEmpty()) {
             return new ProbeResult.Impossible(target.notSyncingProblem());
         }
         List<String> files = target.listFiles();

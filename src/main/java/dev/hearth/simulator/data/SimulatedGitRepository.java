@@ -5,6 +5,7 @@ import dev.hearth.domain.checksum.Sha256;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,9 +15,7 @@ import java.util.TreeMap;
 
 /** The single repository on the simulated Git host. Callers must hold the lock of {@code SimulatedWorld}. */
 public final class SimulatedGitRepository {
-    private static final String DEFAULT_BRANCH = "main";
-
-    private final SortedMap<String, Head> heads = new TreeMap<>();
+    private final Map<String, Head> heads = new LinkedHashMap<>();
     private final Map<String, Set<String>> versionsByPath = new HashMap<>();
     private int commitCount;
 
@@ -37,9 +36,15 @@ public final class SimulatedGitRepository {
         return Optional.ofNullable(heads.get(branch));
     }
 
+    /** Returns the branch that was pushed first, as on GitHub. */
+    public Optional<String> defaultBranch() {
+        return heads.keySet().stream().findFirst();
+    }
+
     /** Returns the files that a new branch starts with, which are those of the default branch. */
     public SortedMap<String, String> initialFiles() {
-        return new TreeMap<>(head(DEFAULT_BRANCH).map(Head::files).orElse(new TreeMap<>()));
+        return new TreeMap<>(
+                defaultBranch().flatMap(this::head).map(Head::files).orElse(new TreeMap<>()));
     }
 
     public Optional<String> findVersion(String path, String sha256) {

@@ -199,6 +199,16 @@ class JGitRemoteFactoryIT {
     }
 
     @Test
+    void findsDefaultBranchByHeadOrElseByBeingTheOnlyOne() throws Exception {
+        GitRemote git = openAuthorizedRemote();
+        assertEquals(Optional.empty(), git.defaultBranch());
+        git.commit("develop", FILES, List.of(), "First");
+        assertEquals(Optional.of("develop"), git.defaultBranch());
+        git.commit("main", FILES, List.of(), "First");
+        assertEquals(Optional.of("main"), git.defaultBranch());
+    }
+
+    @Test
     void createsNewBranchFromDefaultBranch() throws Exception {
         GitRemote git = openAuthorizedRemote();
         assertEquals(Map.of(), git.initialFiles());

@@ -123,8 +123,8 @@ class PlatformDraftParserTest {
                 spec(EMPTY.withGit(new Git("", location, "", "", ""))).git();
         assertEquals(
                 switch (kind) {
-                    case "ssh" -> new GitTarget.Ssh(location, "main", null);
-                    case "https" -> new GitTarget.Https(location, "main", "git");
+                    case "ssh" -> new GitTarget.Ssh(location, "", null);
+                    case "https" -> new GitTarget.Https(location, "", "git");
                     case "folder" -> new GitTarget.Folder(location);
                     default -> new GitTarget.None();
                 },
@@ -134,7 +134,7 @@ class PlatformDraftParserTest {
     @Test
     void addsGitUserToSshUrlWithoutUser() {
         assertEquals(
-                new GitTarget.Ssh("ssh://git@nas.home:2222/srv/a@b.git", "main", null),
+                new GitTarget.Ssh("ssh://git@nas.home:2222/srv/a@b.git", "", null),
                 spec(EMPTY.withGit(new Git("", "ssh://nas.home:2222/srv/a@b.git", "", "", "")))
                         .git());
     }
@@ -142,7 +142,7 @@ class PlatformDraftParserTest {
     @Test
     void readsScpStyleUrlWithoutUserAsRemote() {
         assertEquals(
-                new GitTarget.Ssh("git@nas.home:/srv/home.git", "main", null),
+                new GitTarget.Ssh("git@nas.home:/srv/home.git", "", null),
                 spec(EMPTY.withGit(new Git("", "nas.home:/srv/home.git", "", "", "")))
                         .git());
         assertEquals(

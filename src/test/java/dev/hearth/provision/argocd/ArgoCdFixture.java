@@ -57,8 +57,12 @@ final class ArgoCdFixture extends StepFixture {
 
     /** Returns the planned repository. Each push to it is added to the events. */
     PlannedGitRepository repository() {
+        return repository(TARGET);
+    }
+
+    PlannedGitRepository repository(GitTarget planned) {
         return new PlannedGitRepository(
-                TARGET,
+                planned,
                 (target, clusterFolder) -> new ForwardingGitRemote(
                         homelab().git().open(target, clusterFolder)) {
                     @Override

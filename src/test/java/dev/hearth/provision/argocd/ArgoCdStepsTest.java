@@ -566,11 +566,9 @@ class ArgoCdStepsTest {
     }
 
     private WriteRepositoryStep repositoryStep(String cluster, String branch) {
-        PlannedGitRepository repository = new PlannedGitRepository(
-                new GitTarget.Ssh(ArgoCdFixture.TARGET.url(), branch, null),
-                fixture.repository().git(),
-                folder);
-        return new WriteRepositoryStep(fixture.info(), fixture.treeBuilder(), repository, cluster, "read me\n");
+        PlannedGitRepository repository =
+                fixture.repository(new GitTarget.Ssh(ArgoCdFixture.TARGET.url(), branch, null));
+        return new WriteRepositoryStep(fixture.info(), fixture.treeBuilder(), repository, cluster, _ -> "read me\n");
     }
 
     private Map<String, String> mainBranch() {

@@ -146,9 +146,9 @@ public final class GitConnectionTestViewModel {
     }
 
     private void readContents(Request request, BackgroundTask work) {
-        String branch = branch(request.target());
         try (GitRemote remote = open(request)) {
             remote.publicKey().ifPresent(line -> work.publish(() -> publicKey.set(line)));
+            String branch = remote.resolveBranch(request.target());
             GitRemote.BranchSnapshot snapshot = remote.snapshot(branch);
             remote.checkWriteAccess();
             TreeMap<String, String> heads = new TreeMap<>(snapshot.heads());
@@ -212,15 +212,6 @@ public final class GitConnectionTestViewModel {
     private GitRemote open(Request request) throws ProblemException {
         return gitRemotes.open(
                 request.target(), clusterStore.folder(context.draft().get().name()));
-    }
-
-    /** Returns the target's branch. A local folder has no remote branch to select. */
-    static String branch(GitTarget target) {
-        return switch (target) {
-            case GitTarget.Ssh ssh -> ssh.branch();
-            case GitTarget.Https https -> https.branch();
-            default -> "main";
-        };
     }
 
     private void finish(State finalState) {

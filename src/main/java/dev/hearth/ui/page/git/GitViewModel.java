@@ -313,29 +313,8 @@ public final class GitViewModel implements PageModel {
     private void runTest(Runnable onFinished) {
         fields.values().forEach(FieldModel::markTouched);
         if (findMissingToken().isEmpty()) {
-            test.start(() -> {
-                if (selectOnlyBranch()) {
-                    test.start(onFinished);
-                } else {
-                    onFinished.run();
-                }
-            });
+            test.start(onFinished);
         }
-    }
-
-    /** Fills in the repository's only branch, such as master, if none was entered and the default does not exist. */
-    private boolean selectOnlyBranch() {
-        Optional<String> only = test.stateProperty()
-                .get()
-                .contents()
-                .filter(contents -> test.isResultCurrent()
-                        && git().branch().isBlank()
-                        && RepositoryKind.of(git()) != RepositoryKind.FOLDER)
-                .filter(contents -> contents.ownership(clusterName()) == RepositoryContents.Ownership.BRANCH_MISSING
-                        && contents.heads().size() == 1)
-                .map(contents -> contents.heads().firstKey());
-        only.ifPresent(field("git.branch").textProperty()::set);
-        return only.isPresent();
     }
 
     /** Switches to a branch dedicated to Hearth, for a repository that has other content. */

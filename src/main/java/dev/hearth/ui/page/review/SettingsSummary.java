@@ -90,9 +90,9 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
                 switch (platform.git()) {
                     case GitTarget.None _ -> List.of(line("no-repository", ""));
                     case GitTarget.Folder folder -> List.of(folder.path(), line("folder", ""));
-                    case GitTarget.Ssh ssh -> List.of(ssh.host(), repositoryPath(ssh.url()) + ", " + ssh.branch());
+                    case GitTarget.Ssh ssh -> remote(ssh.host(), ssh.url(), ssh.branch(), ssh.readCredential() != null);
                     case GitTarget.Https https ->
-                        List.of(https.host(), repositoryPath(https.url()) + ", " + https.branch());
+                        remote(https.host(), https.url(), https.branch(), https.readCredential() != null);
                 });
         lines.add(line("kit", platform.recovery().file()));
         Optional.ofNullable(platform.recovery().restore()).ifPresent(kit -> lines.add(line("restore", kit)));
@@ -105,6 +105,13 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
     /** Removes everything up to the host and port from a URL or an scp-style address. */
     private static String repositoryPath(String url) {
         return url.replaceFirst("^([a-z]+://[^/]*/|[^/:]*:)", "");
+    }
+
+    private List<String> remote(String host, String url, String branch, boolean hasReadCredential) {
+        return List.of(
+                host,
+                repositoryPath(url) + ", " + (branch.isEmpty() ? line("default-branch", "") : branch),
+                line(hasReadCredential ? "read-credential" : "write-credential", ""));
     }
 
     private String line(String key, Object value) {

@@ -186,7 +186,7 @@ class GitViewModelIT {
                 .accept(true);
         assertTrue(adapters.hosts.pinned().contains("github.com"));
         assertEquals(Phase.SUCCEEDED, phase());
-        assertEquals(new GitTarget.Ssh(SSH_URL, "main", null), adapters.git.opened.getFirst());
+        assertEquals(new GitTarget.Ssh(SSH_URL, "", null), adapters.git.opened.getFirst());
     }
 
     @Test
@@ -242,17 +242,23 @@ class GitViewModelIT {
     }
 
     @Test
-    void followsOnlyBranchButAsksWhenThereAreSeveral() {
+    void followsDefaultBranchButAsksWhenChosenOneIsMissing() {
         adapters.git.push("master", Map.of("README.md", ""));
+        adapters.git.push("dev", Map.of("README.md", ""));
         enterSshRepository();
         page.toggleConnectionTest();
-        assertEquals("master", page.git().branch());
+        assertEquals(
+                "master",
+                page.connectionTest()
+                        .stateProperty()
+                        .get()
+                        .contents()
+                        .orElseThrow()
+                        .branch());
         assertEquals(List.of(), problems());
 
-        adapters.git.push("dev", Map.of("README.md", ""));
-        type("git.branch", "");
+        type("git.branch", "main");
         page.toggleConnectionTest();
-        assertEquals("", page.git().branch());
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
     }
 
