@@ -37,7 +37,7 @@ public final class GitOwnershipMarker {
         return files.containsKey(FILE)
                 && files.getOrDefault("apps/manifests/root.yaml", "")
                         .lines()
-                        .noneMatch(line -> line.strip().equals("targetRevision: " + otherBranch));
+                        .noneMatch(line -> line.strip().replace("\"", "").equals("targetRevision: " + otherBranch));
     }
 
     /**

@@ -106,8 +106,10 @@ public final class PlannedGitRepository {
         return branch;
     }
 
-    /** Names the repository without a request, so without its default branch. */
+    /**
+     * Names the repository and branch without a request, so a default branch is assumed to be main until it is known.
+     */
     String describe() {
-        return (url() + " " + target.branch()).strip();
+        return url() + " " + (branch.isEmpty() ? GitTarget.INITIAL_BRANCH : branch);
     }
 }

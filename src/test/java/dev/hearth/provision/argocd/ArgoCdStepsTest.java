@@ -475,9 +475,9 @@ class ArgoCdStepsTest {
         EnableAutoSyncStep step = new EnableAutoSyncStep(fixture.info(), fixture.treeBuilder());
         fixture.run(step);
         fixture.setApplicationStatus("traefik", SYNCED);
+        assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture), "root is not Synced yet");
+        // A certificate that is being reissued keeps its Application Progressing.
         fixture.setApplicationStatus("root", SYNCED.replace("Healthy", "Progressing"));
-        assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture));
-        fixture.setApplicationStatus("root", SYNCED);
         assertTrue(evidenceOf(step.probe(fixture)).contains("1 pod kept running"));
         assertEquals(
                 "false",

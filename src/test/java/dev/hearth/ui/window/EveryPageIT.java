@@ -39,10 +39,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class EveryPageIT {
     /**
      * Text that is the same in every language: key names, and the names of the Practice homelab and its machines'
-     * vendor, components, objects, files, Git branch and steps.
+     * vendor, components, objects, files and steps.
      */
     private static final Pattern UNTRANSLATED = Pattern.compile(
-            "(?i)ctrl|shift|\\S+\\.git, main|traefik-dashboard-password|\\w+://\\S+|~?/[\\w./-]+|[\\w-]+(\\.[\\w-]+)+|\\w+/[\\w./-]+|practice|home(lab)?\\b|node\\d|(argo-cd|cert-manager|metallb|sealed-secrets|traefik) v?[\\d.]+ \\w+|(?-i:[A-Z]\\w+ [a-z][\\w-]*/\\S+|([A-Z][a-z]+){2,} \\S+|(Secret|Namespace) \\S+)|Raspberry Pi|Ready|VIP|TXT");
+            "(?i)ctrl|shift|traefik-dashboard-password|\\w+://\\S+|~?/[\\w./-]+|[\\w-]+(\\.[\\w-]+)+|\\w+/[\\w./-]+|practice|home(lab)?\\b|node\\d|(argo-cd|cert-manager|metallb|sealed-secrets|traefik) v?[\\d.]+ \\w+|(?-i:[A-Z]\\w+ [a-z][\\w-]*/\\S+|([A-Z][a-z]+){2,} \\S+|(Secret|Namespace) \\S+)|Raspberry Pi|Ready|VIP|TXT");
 
     private final List<String> accessibilityViolations = new ArrayList<>();
     private final List<String> hardcodedTexts = new ArrayList<>();

@@ -313,8 +313,28 @@ public final class GitViewModel implements PageModel {
     private void runTest(Runnable onFinished) {
         fields.values().forEach(FieldModel::markTouched);
         if (findMissingToken().isEmpty()) {
-            test.start(onFinished);
+            test.start(() -> {
+                if (fillInDefaultBranch()) {
+                    test.start(onFinished);
+                } else {
+                    onFinished.run();
+                }
+            });
         }
+    }
+
+    /** Records a default branch other than main in the plan, so that later pages can name it without a request. */
+    private boolean fillInDefaultBranch() {
+        Optional<String> found = test.stateProperty()
+                .get()
+                .contents()
+                .filter(contents -> test.isResultCurrent()
+                        && git().branch().isBlank()
+                        && !contents.needsUserDecision(clusterName()))
+                .map(RepositoryContents::branch)
+                .filter(branch -> !branch.equals(GitTarget.INITIAL_BRANCH));
+        found.ifPresent(field("git.branch").textProperty()::set);
+        return found.isPresent();
     }
 
     /** Switches to a branch dedicated to Hearth, for a repository that has other content. */

@@ -247,14 +247,7 @@ class GitViewModelIT {
         adapters.git.push("dev", Map.of("README.md", ""));
         enterSshRepository();
         page.toggleConnectionTest();
-        assertEquals(
-                "master",
-                page.connectionTest()
-                        .stateProperty()
-                        .get()
-                        .contents()
-                        .orElseThrow()
-                        .branch());
+        assertEquals("master", page.git().branch());
         assertEquals(List.of(), problems());
 
         type("git.branch", "main");
