@@ -228,7 +228,7 @@ for d in /sys/class/net/*; do s=$(cat "$d/speed" 2>/dev/null); [ "${s:-0}" -gt 0
 # The source address of connections to the LAN. It is the first address of the interface, which may not be the planned one.
 say net.source "$(ip -o -4 route get "$1" 2>/dev/null | awk '$1 != "local" {for (i = 1; i < NF; i++) if ($i == "src") print $(i + 1)}')"
 # The proxy settings that services receive. Passwords are masked, so that they do not leave the node.
-{ cat /etc/environment /etc/systemd/system/k3s.service.env 2>/dev/null; systemctl show-environment 2>/dev/null; } | tr -d "\"'" \
+{ cat /etc/environment /etc/systemd/system/k3s*.service.env 2>/dev/null; systemctl show-environment 2>/dev/null; } | tr -d "\"'" \
   | sed -n -e 's/^export //' -e 's#^\([A-Za-z_]*=\([A-Za-z0-9+.-]*://\)\{0,1\}\).*@#\1#' -e 's/^\([Hh][Tt][Tt][Pp][Ss]*_[Pp][Rr][Oo][Xx][Yy]\)=\(.\)/net.proxy=\2/p' -e 's/^[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]=/net.noproxy=/p' | sort -u
 if have ss; then
   ss -H -lntup 2>/dev/null | awk '{n = split($5, a, ":"); p = $7; sub(/^users:\(\("/, "", p); sub(/".*/, "", p); print "net.port=" $1, a[n], (p == "" ? "-" : p)}' | sort -u
@@ -237,15 +237,21 @@ systemctl is-active -q firewalld 2>/dev/null && say net.firewall firewalld
 have ufw && ufw status 2>/dev/null | grep -q '^Status: active' && say net.firewall ufw
 # Detect a manually managed firewall: a chain that drops by default. ufw and firewalld manage their own such chains.
 if ! systemctl is-active -q firewalld 2>/dev/null && ! { have ufw && ufw status 2>/dev/null | grep -q '^Status: active'; }; then
+  t=iptables
+  grep -qsx filter /proc/net/ip_tables_names && iptables --version 2>/dev/null | grep -q nf_tables && t="$t iptables-legacy"
   # flannel appends its FORWARD rules, so they precede a policy but not a final rule.
-  iptables -S 2>/dev/null | sed 's/ -m comment --comment \("[^"]*"\|[^ ]*\)//' \
-    | awk '/^-P INPUT DROP/ || /^-A INPUT -j (DROP|REJECT)/ {print "net.byhand=iptables"} /^-A FORWARD -j (DROP|REJECT)/ {print "net.byhand=iptables forward"}' | sort -u
+  for t in $t; do
+    $t -S 2>/dev/null | sed 's/ -m comment --comment \("[^"]*"\|[^ ]*\)//' \
+      | awk -v t="$t" '/^-P INPUT DROP/ || /^-A INPUT -j (DROP|REJECT)/ {print "net.byhand=" t} /^-A FORWARD -j (DROP|REJECT)/ {print "net.byhand=" t " forward"}' | sort -u
+  done
 fi
-# A packet must pass every nftables table, even if ufw or firewalld accepts it. The chains of iptables are covered above.
+# A packet must pass every nftables table, even if ufw or firewalld accepts it. The chains of iptables are covered above,
+# unless nft wrote rules into them that iptables cannot read.
 # IPv6-only tables, such as those that Docker creates, are ignored because the cluster uses IPv4.
-nft list ruleset 2>/dev/null | awk '$1 == "table" {t = $2 " " $3} $1 == "chain" {c = $2; h = ""}
+t=; iptables -S 2>/dev/null | grep -q '^-P INPUT' && t='ip filter (INPUT|FORWARD)$|'
+nft list ruleset 2>/dev/null | awk -v skip="^(${t}ip6 |arp |bridge |inet firewalld )" '$1 == "table" {t = $2 " " $3} $1 == "chain" {c = $2; h = ""}
   $1 == "type" && / hook (input|forward) / {h = / hook input / ? "input" : "forward"; d = /policy drop/; next}
-  $1 == "}" {if (h != "" && d && t " " c !~ /^(ip filter (INPUT|FORWARD)$|ip6 |arp |bridge |inet firewalld )/) print "net.byhand=" t, c, h; h = ""; next}
+  $1 == "}" {if (h != "" && d && t " " c !~ skip) print "net.byhand=" t, c, h; h = ""; next}
   h != "" && /^[ \t]*((counter( packets [0-9]+ bytes [0-9]+)?|log( prefix "[^"]*")?( level [a-z]+)?) )*(drop|reject)/ {d = 1}'
 
 wait

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +68,17 @@ record CommandPreconditions(Terminal terminal) {
         throw new CommandAbortedException(ExitCodes.FINDINGS);
     }
 
-    /** Prints the unresolved preflight findings, and returns whether there are none. */
+    /**
+     * Prints the unresolved preflight findings, and returns whether there are none. {@code --verbose} adds the
+     * informational findings.
+     */
     boolean printPreflight(Preflight.Report report, ClusterSpec spec) {
+        if (terminal.style() == OutputStyle.VERBOSE && !terminal.isJson()) {
+            report.findings().stream()
+                    .filter(finding -> finding.status() == Preflight.Status.INFO)
+                    .flatMap(finding -> Stream.ofNullable(finding.problem()))
+                    .forEach(terminal::printProblemOnce);
+        }
         List<Preflight.Finding> unresolved = report.unresolved(spec.decisions());
         // A finding about several nodes, such as a duplicate hostname, is listed for each of them but printed once.
         Map<Object, List<Preflight.Finding>> groups = unresolved.stream()

@@ -177,7 +177,7 @@ final class NetworkChecks {
                     ProblemCode.PREFLIGHT_FIREWALL_BY_HAND,
                     manualRules.stream()
                             .map(chain -> chain.startsWith("iptables")
-                                    ? "iptables " + (chain.endsWith(" forward") ? "FORWARD" : "INPUT")
+                                    ? chain.split(" ", 2)[0] + (chain.endsWith(" forward") ? " FORWARD" : " INPUT")
                                     : chain.replaceFirst("(.*) (\\S+) [a-z]+$", "nftables table $1 chain $2"))
                             .distinct()
                             .collect(Collectors.joining(", ")),

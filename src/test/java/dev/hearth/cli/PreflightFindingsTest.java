@@ -81,6 +81,7 @@ class PreflightFindingsTest {
             net.fw||net.byhand=inet filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|nft insert rule inet filter input ip saddr 192.168.5.12 udp dport 8472 accept
             net.fw||net.byhand=ip filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|nftables table ip filter chain input
             net.fw||net.byhand=iptables forward;plan.k3s.cluster-cidr=172.20.0.0/16|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|iptables -I FORWARD -s 172.20.0.0/16
+            net.fw||net.byhand=iptables-legacy|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|iptables-legacy -I INPUT -s 192.168.5.12 -p udp --dport 8472
             net.fw||net.byhand=iptables;ssh.client=10.8.0.7|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|-s 10.8.0.7 -p tcp --dport 6443
             net.fw|net.address=eth0|*net.byhand=iptables;net.address=eth0 192.168.5.6%1$s/24 static;net.address=eth0|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|-s 192.168.5.62 -p udp --dport 8472
             net.fw||net.firewall=ufw;ssh.client=10.8.0.7|SHOULD_FIX|PREFLIGHT_FIREWALL|ufw prepend allow from 10.8.0.7 to any port 6443 proto tcp
@@ -224,14 +225,9 @@ class PreflightFindingsTest {
 
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
-        Terminal terminal = new Terminal(writer, writer, TEXTS, false, new JacksonJsonFormat());
+        Terminal terminal = new Terminal(writer, writer, TEXTS, false, new JacksonJsonFormat(), OutputStyle.VERBOSE);
         boolean passed = new CommandPreconditions(terminal).printPreflight(report, spec);
-        if (defect.status() == Status.INFO) {
-            // Only the window shows these, because they stop nothing.
-            terminal.printProblem(problem);
-        } else {
-            assertFalse(passed);
-        }
+        assertTrue(defect.status() == Status.INFO || !passed);
 
         String printed = output.toString();
         ProblemText text = ProblemText.of(problem, TEXTS);

@@ -18,19 +18,21 @@ public final class ManualFirewallRules {
      * Returns the commands for a node.
      *
      * @param chains the chains with a drop policy, as listed in the node's facts: {@code iptables}, {@code iptables
-     *     forward}, or an nftables family, table, chain and hook such as {@code inet filter input input}
+     *     forward}, the same with {@code iptables-legacy}, or an nftables family, table, chain and hook such as
+     *     {@code inet filter input input}
      */
     public static List<String> commands(ClusterSpec spec, NodeSpec node, List<String> chains, FirewallPeers peers) {
         List<RequiredFirewallRule> required = RequiredFirewallRule.requiredFor(spec, node, peers);
         List<String> commands = new ArrayList<>();
         for (String chain : chains) {
-            if (chain.equals("iptables")) {
+            String program = chain.split(" ", 2)[0];
+            if (chain.matches("iptables\\S*")) {
                 required.forEach(ingress -> protocols(ingress)
-                        .map(protocol -> iptablesCommand(ingress, protocol))
+                        .map(protocol -> program + iptablesArguments(ingress, protocol))
                         .forEach(commands::add));
-            } else if (chain.equals("iptables forward")) {
+            } else if (program.startsWith("iptables")) {
                 Stream.of("-s", "-d")
-                        .map(direction -> "iptables -I FORWARD " + direction + " "
+                        .map(direction -> program + " -I FORWARD " + direction + " "
                                 + spec.addresses().clusterNetworks().pods() + " -j ACCEPT")
                         .forEach(commands::add);
             } else if (chain.endsWith(" forward")) {
@@ -54,8 +56,8 @@ public final class ManualFirewallRules {
                 : ingress.protocol().map(Stream::of).orElse(Stream.of("tcp", "udp"));
     }
 
-    private static String iptablesCommand(RequiredFirewallRule ingress, String protocol) {
-        return "iptables -I INPUT -s " + ingress.source()
+    private static String iptablesArguments(RequiredFirewallRule ingress, String protocol) {
+        return " -I INPUT -s " + ingress.source()
                 + ingress.ports()
                         .map(ports -> " -p " + protocol + " --dport " + ports)
                         .orElse("") + " -j ACCEPT";
