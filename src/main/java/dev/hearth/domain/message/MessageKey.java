@@ -39,6 +39,7 @@ public enum MessageKey {
     CHECKSUM_PUBLISHED,
     CHECKSUM_FIRST_SEEN,
     IMAGE_PULL_REQUESTED,
+    PULLING_IMAGE("node", "image"),
     NO_IMAGES_TO_PULL,
     IMAGES_PRESENT("count"),
     IMAGES_TO_PULL("count"),

@@ -28,6 +28,7 @@ final class Poller {
     private Duration lastProbeAt;
     private Duration waited = Duration.ZERO;
     private Duration limit;
+    private Duration restartedAt = Duration.ZERO;
     private boolean progressed;
     private int probeCount;
     private LocalizableMessage lastStatus = LocalizableMessage.EMPTY;
@@ -45,7 +46,13 @@ final class Poller {
 
     /** Restarts the timeout at the next poll if the status is new, because that shows progress. Flapping does not. */
     void extendIfNew(LocalizableMessage status) {
-        progressed = seenStatuses.add(status) && seenStatuses.size() > 1;
+        progressed |= seenStatuses.add(status) && seenStatuses.size() > 1;
+    }
+
+    /** Restarts the timeout at the next poll, however long the step has waited. */
+    void restartTimeout() {
+        progressed = true;
+        restartedAt = waited;
     }
 
     /**
@@ -77,7 +84,8 @@ final class Poller {
         lastStatus = status;
         lastSuspectedCause = suspectedCause;
         if (progressed) {
-            limit = Collections.min(List.of(waited.plus(timeout), timeout.multipliedBy(MAX_TIMEOUTS_WITH_PROGRESS)));
+            limit = Collections.min(
+                    List.of(waited.plus(timeout), restartedAt.plus(timeout.multipliedBy(MAX_TIMEOUTS_WITH_PROGRESS))));
             progressed = false;
         }
         Duration remaining = limit.minus(waited);

@@ -107,6 +107,8 @@ final class StepRunner {
                     StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), probe.changes(), false));
                 case ProbeResult.Stalled probe ->
                     StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), List.of(), false));
+                case ProbeResult.Progressing probe ->
+                    StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), List.of(), false));
                 case ProbeResult.Drifted probe ->
                     StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), probe.repair(), true));
                 case ProbeResult.Unknown probe ->
@@ -126,6 +128,7 @@ final class StepRunner {
                 new StepResult(new RunEvent.StepSatisfied(info.id(), probe.evidence()), probe.outputs());
             case ProbeResult.Needed probe -> applyWithRetries(probe.reason(), probe.changes(), started);
             case ProbeResult.Stalled probe -> applyWithRetries(probe.reason(), List.of(), started);
+            case ProbeResult.Progressing probe -> applyWithRetries(probe.reason(), List.of(), started);
             case ProbeResult.Drifted probe -> applyWithRetries(probe.reason(), probe.repair(), started);
             case ProbeResult.Impossible probe -> failed(probe.problem());
             case ProbeResult.Unknown probe ->
@@ -247,6 +250,9 @@ final class StepRunner {
                 }
                 if (probe instanceof ProbeResult.Impossible impossible) {
                     return failed(impossible.problem());
+                }
+                if (probe instanceof ProbeResult.Progressing) {
+                    poller.restartTimeout();
                 }
                 suspectedCause = probe instanceof ProbeResult.Stalled hindered
                         ? Optional.of(hindered.suspectedCause())

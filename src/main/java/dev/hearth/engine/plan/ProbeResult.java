@@ -33,6 +33,9 @@ public sealed interface ProbeResult {
      */
     record Stalled(LocalizableMessage reason, Problem suspectedCause) implements ProbeResult {}
 
+    /** A change has not taken effect yet, but work on it is known to continue. The step does not time out meanwhile. */
+    record Progressing(LocalizableMessage reason) implements ProbeResult {}
+
     /** The target was in the desired state and no longer is. Applying the step repairs it. */
     record Drifted(LocalizableMessage reason, List<PlannedChange> repair) implements ProbeResult {
         public Drifted {
@@ -61,6 +64,7 @@ public sealed interface ProbeResult {
             case Satisfied result -> result.evidence().message();
             case Needed result -> result.reason();
             case Stalled result -> result.reason();
+            case Progressing result -> result.reason();
             case Drifted result -> result.reason();
             case Impossible result ->
                 LocalizableMessage.verbatim(result.problem().code().id());

@@ -19,6 +19,7 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.argocd.ApplicationStatus;
 import dev.hearth.provision.exampleapp.manifest.ExampleAppManifests;
+import dev.hearth.provision.manifest.ImagePulls;
 import dev.hearth.provision.manifest.PodFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -69,7 +70,10 @@ record AwaitExampleAppStep(ExampleAppTarget target) implements Step {
             Optional<PodFailure> failure = PodFailure.of(deployment.get(), objects);
             return failure.filter(PodFailure::permanent).isPresent()
                     ? new ProbeResult.Impossible(failure.get().problem())
-                    : waiting(pods, failure.map(PodFailure::problem));
+                    : ImagePulls.explain(
+                            waiting(pods, failure.map(PodFailure::problem)),
+                            ExampleAppManifests.DEPLOYMENT.namespace(),
+                            objects);
         }
         return objects.get(ExampleAppManifests.CERTIFICATE)
                 .filter(certificate -> certificate

@@ -21,6 +21,7 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ImagePulls;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
@@ -93,7 +94,14 @@ public final class VerifyHealthStep implements Step {
                 .count();
         LocalizableMessage summary = MessageKey.COMPONENTS_HEALTHY.of(healthy, results.size());
         if (cause.isPresent()) {
-            return new ProbeResult.Stalled(summary, cause.get().withSeverity(Severity.BLOCKING));
+            ProbeResult stalled = new ProbeResult.Stalled(summary, cause.get().withSeverity(Severity.BLOCKING));
+            String namespace = cause.get().args().get("namespace");
+            return namespace == null
+                    ? stalled
+                    : ImagePulls.explain(
+                            stalled,
+                            namespace,
+                            ports.openApiAtVip(spec, context).objects());
         }
         return ProbeResult.satisfied(LocalizableMessage.clauses(
                 summary,

@@ -36,6 +36,7 @@ import dev.hearth.provision.health.probe.ServerPorts;
 import dev.hearth.provision.health.probe.WorkloadHealth;
 import dev.hearth.provision.kubevip.KubeVipSettingsReader;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
+import dev.hearth.provision.manifest.ImagePulls;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
@@ -131,7 +132,10 @@ final class VerifyClusterStep implements Step, ScriptExportable {
             }
             return context.isDryRun()
                     ? ProbeResult.satisfied(members)
-                    : probePods(members, readSnapshot(api, context), context);
+                    : ImagePulls.explain(
+                            probePods(members, readSnapshot(api, context), context),
+                            KubeVipManifests.NAMESPACE,
+                            api.objects());
         }
         LocalizableMessage summary = LocalizableMessage.clauses(missing);
         List<Problem> causes =
@@ -139,7 +143,9 @@ final class VerifyClusterStep implements Step, ScriptExportable {
         for (KubernetesNode node : found) {
             causes.addAll(K3sHealth.findPressures(node, api));
         }
-        return causes.isEmpty() ? ProbeResult.needed(summary) : stalled(summary, causes.getFirst());
+        return causes.isEmpty()
+                ? ImagePulls.explain(ProbeResult.needed(summary), KubeVipManifests.NAMESPACE, api.objects())
+                : stalled(summary, causes.getFirst());
     }
 
     private ClusterSnapshot readSnapshot(KubernetesApi api, StepContext context)

@@ -25,7 +25,6 @@ import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.health.probe.EtcdAlarmProbe;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
-import dev.hearth.provision.manifest.PodFailure;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
@@ -106,10 +105,7 @@ public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements Step, S
         if (!alarms.isEmpty()) {
             return new ProbeResult.Impossible(alarms.getFirst());
         }
-        Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findPodFailure);
-        return failure.<ProbeResult>map(found ->
-                        new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
-                .orElseGet(() -> ProbeResult.needed(reason));
+        return ApiFailover.call(spec, ports, context, api -> KubeVipSettingsReader.diagnosePods(reason, api));
     }
 
     private Optional<String> leaseHolder(StepContext context) throws ProblemException, InterruptedException {

@@ -4,10 +4,13 @@ package dev.hearth.provision.kubevip;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.kubevip.manifest.VipInterfaces;
+import dev.hearth.provision.manifest.ImagePulls;
 import dev.hearth.provision.manifest.PodFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,15 +47,18 @@ public final class KubeVipSettingsReader {
                         one.desired() + other.desired(), one.updated() + other.updated(), one.ready() + other.ready()));
     }
 
-    /** Returns the first reason why a kube-vip pod does not run. */
-    static Optional<PodFailure> findPodFailure(KubernetesApi api) throws ProblemException, InterruptedException {
+    /** Returns the result of a wait for kube-vip's pods, with the first reason why one does not run. */
+    static ProbeResult diagnosePods(LocalizableMessage reason, KubernetesApi api)
+            throws ProblemException, InterruptedException {
         for (LiveObject daemonSet : listDaemonSets(api)) {
             Optional<PodFailure> failure = PodFailure.of(daemonSet, api.objects());
             if (failure.isPresent()) {
-                return failure;
+                return new ProbeResult.Stalled(
+                        LocalizableMessage.list(reason, failure.get().summary()),
+                        failure.get().problem());
             }
         }
-        return Optional.empty();
+        return ImagePulls.explain(ProbeResult.needed(reason), KubeVipManifests.NAMESPACE, api.objects());
     }
 
     /** Returns the interfaces that the given DaemonSets configure. */

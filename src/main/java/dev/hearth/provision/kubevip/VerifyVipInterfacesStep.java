@@ -104,10 +104,7 @@ record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements Ste
     private ProbeResult diagnoseMissingPod(NodeSpec server, StepContext context)
             throws ProblemException, InterruptedException {
         LocalizableMessage reason = MessageKey.KUBE_VIP_NOT_READY.of(server.name());
-        return ApiFailover.call(spec, ports, context, KubeVipSettingsReader::findPodFailure)
-                .<ProbeResult>map(found ->
-                        new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
-                .orElseGet(() -> ProbeResult.needed(reason));
+        return ApiFailover.call(spec, ports, context, api -> KubeVipSettingsReader.diagnosePods(reason, api));
     }
 
     private ProbeResult wrongInterface(NodeSpec server, String found, String required) {

@@ -379,9 +379,10 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
         }
         LocalizableMessage reason = LocalizableMessage.words(ref, rollout.summary());
         Optional<PodFailure> failure = PodFailure.of(workload.get(), api.objects());
-        return Optional.of(failure.<ProbeResult>map(found -> found.permanent()
+        ProbeResult result = failure.<ProbeResult>map(found -> found.permanent()
                         ? new ProbeResult.Impossible(found.problem())
                         : new ProbeResult.Stalled(LocalizableMessage.list(reason, found.summary()), found.problem()))
-                .orElseGet(() -> ProbeResult.needed(reason)));
+                .orElseGet(() -> ProbeResult.needed(reason));
+        return Optional.of(ImagePulls.explain(result, ref.namespace(), api.objects()));
     }
 }

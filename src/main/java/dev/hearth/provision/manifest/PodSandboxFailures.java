@@ -31,13 +31,14 @@ final class PodSandboxFailures {
         List<LiveObject> events =
                 objects.list("v1", "Event", pods.getFirst().ref().namespace(), "");
         return pods.stream()
-                .filter(PodSandboxFailures::isCreatingContainers)
+                .filter(pod -> isCreatingContainers(pod)
+                        && ImagePulls.findImage(pod, events).isEmpty())
                 .map(pod -> latestMessage(pod, events).map(message -> of(pod, message)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    /** An event outlives its cause by an hour, so it counts only while none of the pod's containers is running. */
+    /** An event outlives its cause by an hour, so it counts only until the pod pulls an image or runs a container. */
     private static boolean isCreatingContainers(LiveObject pod) {
         return pod.text("spec", "nodeName").isPresent()
                 && pod.items("status", "containerStatuses").stream()

@@ -177,6 +177,19 @@ class RetryPolicyTest {
     }
 
     @Test
+    void timesOutOnlyAfterKnownProgressHasEnded() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> elapsed().toSeconds() < 150
+                                ? new ProbeResult.Progressing(LocalizableMessage.verbatim("pulling"))
+                                : ProbeResult.needed(LocalizableMessage.verbatim("0/1 ready")),
+                        context -> {})
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(10))));
+        assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
+        assertEquals(Duration.ofSeconds(150 + 10), elapsed());
+    }
+
+    @Test
     void scalesTimeout() throws Exception {
         limits = limits.withTimeoutScale(2.5);
         assertEquals(Duration.ofSeconds(25), timeOutWithStatus(seconds -> "not ready"));

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.manifest.YamlDocuments;
@@ -202,6 +205,51 @@ class PodFailureTest {
                 Map.of("image", "docker.io/rancher/mirrored-pause:3.6", "node", "node2"),
                 failure.problem().args());
         assertFalse(failure.permanent());
+    }
+
+    @Test
+    void countsImagePullAsProgressUntilItEndsOrItsNodeFails() throws Exception {
+        ProbeResult waiting = ProbeResult.needed(LocalizableMessage.verbatim("0/1 ready"));
+        putPullingPod("node1");
+        // The first sandboxes of a node fail until flannel has started.
+        putEvent("a", "2026-11-22T20:00:00Z", "open /run/flannel/subnet.env: no such file or directory");
+        putPullEvent("Pulled", "init");
+        putPullEvent("Pulling", "traefik");
+        assertEquals(Optional.empty(), diagnose());
+        assertEquals(
+                new ProbeResult.Progressing(MessageKey.PULLING_IMAGE.of("node1", "traefik:v3")),
+                ImagePulls.explain(waiting, "traefik", cluster.objects()));
+
+        ProbeResult limited =
+                new ProbeResult.Stalled(waiting.summary(), Problem.blocking(ProblemCode.IMAGE_RATE_LIMITED));
+        assertEquals(limited, ImagePulls.explain(limited, "traefik", cluster.objects()));
+
+        putPullingPod("node9");
+        assertEquals(waiting, ImagePulls.explain(waiting, "traefik", cluster.objects()));
+
+        putPullingPod("node1");
+        putPullEvent("Failed", "traefik");
+        assertEquals(waiting, ImagePulls.explain(waiting, "traefik", cluster.objects()));
+    }
+
+    private void putPullingPod(String node) {
+        cluster.put(
+                new ObjectRef("v1", "Pod", "traefik", "a"),
+                YamlDocuments.parse("""
+                metadata: {name: a, namespace: traefik, uid: u1, labels: {app: traefik}}
+                spec: {nodeName: %s}
+                status: {phase: Pending, containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}]}
+                """.formatted(node)).getFirst());
+    }
+
+    private void putPullEvent(String reason, String container) {
+        cluster.put(
+                new ObjectRef("v1", "Event", "traefik", reason + container),
+                YamlDocuments.parse("""
+                reason: %s
+                message: Pulling image "traefik:v3"
+                involvedObject: {name: a, uid: u1, fieldPath: "spec.containers{%s}"}
+                """.formatted(reason, container)).getFirst());
     }
 
     @Test
