@@ -53,6 +53,15 @@ public record K3sOption(String name, String value) {
         return invalid.isEmpty() ? flags : (flags + " ***").strip();
     }
 
+    /** Returns whether a plan can set this option, which it cannot if Hearth manages it or its value is a secret. */
+    public boolean isAllowedInPlan() {
+        return K3sOptionRules.findConflict(this).isEmpty();
+    }
+
+    public boolean appliesTo(NodeRole role) {
+        return K3sOptionRules.appliesTo(this, role);
+    }
+
     private boolean mayBeSecret() {
         return K3sOptionRules.findConflict(this)
                         .or(() -> K3sOptionRules.findUnknown(this))

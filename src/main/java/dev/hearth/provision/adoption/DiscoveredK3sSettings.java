@@ -2,30 +2,41 @@
 package dev.hearth.provision.adoption;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.K3sOption;
+import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.network.Cidr;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.node.K3sFlags;
+import dev.hearth.node.PodResolvConf;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.cluster.NodeObjects;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Copies the settings with which k3s runs into an imported plan, so that applying the plan keeps them. */
 final class DiscoveredK3sSettings {
+    private record NodeOptions(NodeRole role, List<K3sOption> options) {
+        boolean lacks(K3sOption option) {
+            return option.appliesTo(role) && !options.contains(option);
+        }
+    }
+
     private DiscoveredK3sSettings() {}
 
     /**
      * Returns the draft with the cluster's pod and Service networks.
      *
-     * @param managed whether Hearth manages the nodes; if so, their labels and taints are added too
+     * @param managed whether Hearth manages the nodes; if so, their options, labels and taints are added too
      */
     static ClusterDraft addTo(ClusterDraft draft, boolean managed, KubernetesObjects objects)
             throws ProblemException, InterruptedException {
         ClusterDraft result = draft;
-        List<ClusterDraft.Node> nodes = new ArrayList<>();
+        List<NodeOptions> nodes = new ArrayList<>();
         for (ClusterDraft.Node node : draft.nodes()) {
             K3sFlags flags = objects.get(NodeObjects.node(node.name()))
                     .flatMap(NodeObjects::flags)
@@ -40,13 +51,53 @@ final class DiscoveredK3sSettings {
                     result = result.withText("k3s." + key, network.get().toString());
                 }
             }
-            nodes.add(
-                    managed
-                            ? node.withText("k3s.labels", join(flags, NodeConfigs.NODE_LABEL))
-                                    .withText("k3s.taints", join(flags, NodeConfigs.NODE_TAINT))
-                            : node);
+            if (managed) {
+                result = result.withText(key(nodes.size(), "labels"), join(flags, NodeConfigs.NODE_LABEL))
+                        .withText(key(nodes.size(), "taints"), join(flags, NodeConfigs.NODE_TAINT));
+                NodeRole role = node.role().equals("agent") ? NodeRole.AGENT : NodeRole.SERVER;
+                nodes.add(new NodeOptions(role, userOptions(flags, draft)));
+            }
         }
-        return result.withNodes(nodes);
+        return nodes.isEmpty() ? result : withOptions(result, nodes);
+    }
+
+    /** Writes an option once if all nodes that could have it do, and otherwise on each node that has it. */
+    private static ClusterDraft withOptions(ClusterDraft draft, List<NodeOptions> nodes) {
+        List<K3sOption> shared = nodes.stream()
+                .flatMap(node -> node.options().stream())
+                .distinct()
+                .filter(option -> nodes.stream().noneMatch(node -> node.lacks(option)))
+                .toList();
+        ClusterDraft result = draft.withText("k3s.options", format(shared.stream()));
+        for (int i = 0; i < nodes.size(); i++) {
+            result = result.withText(
+                    key(i, "options"),
+                    format(nodes.get(i).options().stream().filter(option -> !shared.contains(option))));
+        }
+        return result;
+    }
+
+    /** Returns the options that Hearth would not write by itself. */
+    private static List<K3sOption> userOptions(K3sFlags flags, ClusterDraft draft) {
+        List<K3sOption> generated = new ArrayList<>(List.of(
+                new K3sOption("selinux", "true"),
+                new K3sOption(PodResolvConf.OPTION, PodResolvConf.PATH),
+                new K3sOption("tls-san", draft.text("network.vip"))));
+        NodeConfigs.DISABLED.forEach(name -> generated.add(new K3sOption("disable", name)));
+        draft.nodes().forEach(node -> generated.add(new K3sOption("tls-san", node.host())));
+        return flags.without(Set.of(NodeConfigs.NODE_LABEL, NodeConfigs.NODE_TAINT)).values().entrySet().stream()
+                .flatMap(flag -> flag.getValue().stream().map(value -> new K3sOption(flag.getKey(), value)))
+                .filter(option -> option.isAllowedInPlan() && !generated.contains(option))
+                .toList();
+    }
+
+    private static String format(Stream<K3sOption> options) {
+        return options.map(option -> K3sOption.format(option.name(), option.value()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String key(int node, String name) {
+        return "nodes[" + node + "].k3s." + name;
     }
 
     private static String join(K3sFlags flags, String key) {

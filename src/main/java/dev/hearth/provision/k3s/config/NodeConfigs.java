@@ -31,7 +31,7 @@ public final class NodeConfigs {
     static final String ETCD_ARG = "etcd-arg";
     static final String KUBECONFIG_MODE = "write-kubeconfig-mode";
     public static final String SECRETS_ENCRYPTION = "secrets-encryption";
-    static final List<String> DISABLED = List.of("servicelb", "traefik");
+    public static final List<String> DISABLED = List.of("servicelb", "traefik");
     static final String OWNER_ONLY = "0600";
     public static final String AGENT_TOKEN = "agent-token";
     public static final String NODE_LABEL = "node-label";
