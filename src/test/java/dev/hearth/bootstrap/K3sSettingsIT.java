@@ -3,6 +3,7 @@ package dev.hearth.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
@@ -12,6 +13,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.PodResolvConf;
 import dev.hearth.provision.cluster.NodeObjects;
+import dev.hearth.provision.manifest.PendingReplicas;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.model.SimulatedNode;
 import java.nio.file.Path;
@@ -31,13 +33,14 @@ class K3sSettingsIT extends AbstractCommandTest {
                         "k3s.cluster-cidr", "172.20.0.0/16",
                         "k3s.service-cidr", "172.21.0.0/16",
                         "k3s.options", "--disable=metrics-server --tls-san=k8s.example.net --kubelet-arg=max-pods=200",
+                        "nodes[1].k3s.options", "--debug --kubelet-arg 'eviction-hard=memory.available<1Gi'",
                         "nodes[1].k3s.labels", "disk=ssd, gpu=yes",
                         "nodes[1].k3s.taints", "gpu=yes:NoSchedule"));
         applyAndExpectNoMoreChanges();
         for (String line : List.of(
                 "cluster-dns: \"172.21.0.10\"",
                 "disable: [\"servicelb\", \"traefik\", \"metrics-server\"]",
-                "kubelet-arg: [\"max-pods=200\"]",
+                "kubelet-arg: [\"max-pods=200\", \"eviction-hard=memory.available<1Gi\"]",
                 "k8s.example.net",
                 "secrets-encryption: \"true\"",
                 "election-timeout=5000",
@@ -62,6 +65,10 @@ class K3sSettingsIT extends AbstractCommandTest {
                 adapters.planFiles().read(Path.of(plan + ".imported")).draft();
         assertEquals("172.20.0.0/16", imported.text("k3s.cluster-cidr"));
         assertEquals("gpu=yes:NoSchedule", imported.text("nodes[1].k3s.taints"));
+        assertEquals(
+                "--disable=metrics-server --kubelet-arg=max-pods=200 --tls-san=k8s.example.net",
+                imported.text("k3s.options"));
+        assertEquals(ExitCodes.OK, run("plan", plan + ".imported"), this::output);
 
         changePlan(Map.of("nodes[1].k3s.labels", "disk=nvme", "nodes[1].k3s.taints", "slow:PreferNoSchedule"));
         assertEquals(ExitCodes.CHANGES, run("plan", plan), this::output);
@@ -79,6 +86,41 @@ class K3sSettingsIT extends AbstractCommandTest {
         changePlan(Map.of("k3s.service-cidr", ""));
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
         assertTrue(output().contains("Set k3s.service-cidr: 172.21.0.0/16"), this::output);
+    }
+
+    @Test
+    void treatsTaintedNodeAsOrdinaryState() throws Exception {
+        build(3, "");
+        changePlan(Map.of("nodes[1].k3s.taints", "gpu=yes:NoSchedule"));
+        applyAndExpectNoMoreChanges();
+        assertTrue(
+                api().objects().list("v1", "Pod", "kube-system", "k8s-app=kube-dns").stream()
+                        .anyMatch(PendingReplicas::isWaitingForNode),
+                "a replica of CoreDNS is Pending");
+
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "add-node",
+                        plan,
+                        "--name",
+                        "node4",
+                        "--host",
+                        "192.168.5.14",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::output);
+        String running = api().nodes().getFirst().kubeletVersion();
+        assertEquals(
+                ExitCodes.OK,
+                run("upgrade", plan, "--k3s-version", running.replaceFirst("\\d+\\+", "99+")),
+                this::output);
+        assertNotEquals(running, api().nodes().getFirst().kubeletVersion());
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertEquals(ExitCodes.OK, run("plan", plan), this::output);
     }
 
     @Test

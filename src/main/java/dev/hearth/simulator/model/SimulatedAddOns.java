@@ -54,11 +54,13 @@ final class SimulatedAddOns {
     }
 
     static Stream<LiveObject> pods(SimulatedCluster cluster, Instant now) {
+        boolean cordoned =
+                cluster.nodes(now).stream().map(KubernetesNode::name).anyMatch(cluster.nodeObjects()::isCordoned);
         return notReplaced(cluster)
                 .flatMap(addOn -> Stream.concat(
                         hosts(addOn, cluster, now).stream().map(node -> pod(addOn, node)),
                         LongStream.range(0, pendingCount(addOn, cluster, now))
-                                .mapToObj(index -> pendingPod(addOn, index))));
+                                .mapToObj(index -> pendingPod(addOn, index, cordoned))));
     }
 
     private static List<String> hosts(AddOn addOn, SimulatedCluster cluster, Instant now) {
@@ -70,22 +72,23 @@ final class SimulatedAddOns {
                 .toList();
     }
 
-    /** The topology spread constraint of CoreDNS keeps a cordoned node's replica off the other nodes. */
+    /** The topology spread constraint of CoreDNS keeps a cordoned or tainted node's replica off the other nodes. */
     private static long pendingCount(AddOn addOn, SimulatedCluster cluster, Instant now) {
         int placed = hosts(addOn, cluster, now).size();
-        long cordoned = cluster.nodes(now).stream()
+        long closed = cluster.nodes(now).stream()
                 .filter(node -> !cluster.nodeObjects().isSchedulable(node.name()))
                 .count();
-        return placed == 0 ? 0 : Math.min(cordoned, replicas(addOn, cluster) - placed);
+        return placed == 0 ? 0 : Math.min(closed, replicas(addOn, cluster) - placed);
     }
 
-    private static LiveObject pendingPod(AddOn addOn, long index) {
+    private static LiveObject pendingPod(AddOn addOn, long index, boolean cordoned) {
         Map<String, String> unschedulable = Map.of(
                 "type", "PodScheduled",
                 "status", "False",
                 "reason", "Unschedulable",
                 "message",
-                        "0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't match pod topology spread constraints.");
+                "0/3 nodes are available: 1 node(s) %s, 2 node(s) didn't match pod topology spread constraints."
+                        .formatted(cordoned ? "were unschedulable" : "had untolerated taint(s)"));
         return new LiveObject(
                 new ObjectRef("v1", "Pod", NAMESPACE, addOn.name() + "-" + index),
                 Map.of(

@@ -43,6 +43,10 @@ final class SimulatedLabelsAndTaints {
                 .items("spec", "taints").stream().map(LiveObject::content).toList();
     }
 
+    boolean repelsPods() {
+        return taints.stream().anyMatch(taint -> !"PreferNoSchedule".equals(taint.get("effect")));
+    }
+
     LiveObject addTo(LiveObject node) {
         return new LiveObject(
                 node.ref(),

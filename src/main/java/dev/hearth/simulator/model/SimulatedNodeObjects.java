@@ -34,18 +34,29 @@ final class SimulatedNodeObjects {
         return cluster.nodes(now).stream()
                 .filter(node -> node.name().equals(name))
                 .findFirst()
-                .map(this::toLiveObject)
-                .map(object -> cluster.findMember(name)
-                        .map(member -> member.labelsAndTaints().addTo(object))
-                        .orElse(object));
+                .map(this::withLabelsAndTaints);
     }
 
     List<LiveObject> all(Instant now) {
-        return cluster.nodes(now).stream().map(this::toLiveObject).toList();
+        return cluster.nodes(now).stream().map(this::withLabelsAndTaints).toList();
+    }
+
+    private LiveObject withLabelsAndTaints(KubernetesNode node) {
+        LiveObject object = toLiveObject(node);
+        return cluster.findMember(node.name())
+                .map(member -> member.labelsAndTaints().addTo(object))
+                .orElse(object);
     }
 
     boolean isSchedulable(String name) {
-        return !cordoned.contains(name) && !cordonedByUser.contains(name);
+        return !isCordoned(name)
+                && cluster.findMember(name)
+                        .filter(member -> member.labelsAndTaints().repelsPods())
+                        .isEmpty();
+    }
+
+    boolean isCordoned(String name) {
+        return cordoned.contains(name) || cordonedByUser.contains(name);
     }
 
     boolean isCordonedByHearth(String name) {
@@ -112,7 +123,7 @@ final class SimulatedNodeObjects {
                                         node.labels(),
                                         "annotations",
                                         annotations(node.name())),
-                        "spec", Map.of("unschedulable", !isSchedulable(node.name())),
+                        "spec", Map.of("unschedulable", isCordoned(node.name())),
                         "status", Map.of("conditions", conditions, "capacity", Map.of("cpu", "4"))));
     }
 
