@@ -5,7 +5,8 @@
 # $4: the k3s data directory   $5: "brief" to skip the performance tests, or "lan" to scan only the LAN (needs no root)
 # $6: the whole number by which the time limits for HTTPS and DNS are multiplied (default: 1)
 LC_ALL=C; export LC_ALL
-given=$PATH
+# The PATH that sudo set, without the directories that CommandWrapper appends.
+given=${PATH%:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin}
 scale=${6:-1}
 PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr '\n\t' '  ')"; }
@@ -118,6 +119,8 @@ for f in /etc/rancher/k3s/config.yaml.d/*.y*ml /etc/systemd/system/k3s*.service 
   [ -f "$f" ] && tr 'A-Z_' 'a-z-' < "$f" | awk -v f="$f" '/^[ \t]*#/ || /\/var\/lib\/rancher\/k3s\/?([^a-z0-9.\/-]|$)/ && /data-dir/ {next}
     {n = split("data-dir resolv-conf selinux", k); for (i = 1; i <= n; i++) if ($0 ~ "(^\"?|--|k3s-)" k[i] "([^a-z-]|$)") print "old.override=" k[i], f}'
 done
+# Drop-ins that give the node another identity or another cluster.
+grep -lsE '^"?(server|datastore-endpoint|node-name|node-ip)"?:' /etc/rancher/k3s/config.yaml.d/*.y*ml | sed 's/^/old.dropin=/'
 for f in /var/lib/rancher /var/lib/rancher/k3s /var/lib/rancher/k3s/agent /var/lib/rancher/k3s/server /var/lib/rancher/k3s/server/db; do
   [ -L "$f" ] && [ ! -e "$f" ] && say old.broken-link "$f -> $(readlink "$f")"
 done
@@ -200,7 +203,7 @@ for f in /var/lib/dpkg/lock-frontend /var/lib/dpkg/lock; do
   [ -n "$p" ] && { say os.dpkg "$(cat "/proc/$p/comm" 2>/dev/null || echo "process $p")"; break; }
 done
 # Check both iptables backends. The legacy tool runs only if a legacy table is loaded, because running it would load them.
-if [ -s /proc/net/ip_tables_names ] && have iptables-legacy-save && have iptables-nft-save; then
+if grep -qs . /proc/net/ip_tables_names && have iptables-legacy-save && have iptables-nft-save; then
   l=$(iptables-legacy-save 2>/dev/null | grep -c '^-A'); n=$(iptables-nft-save 2>/dev/null | grep -c '^-A')
   [ "${l:-0}" -gt 0 ] && [ "${n:-0}" -gt 0 ] && say os.iptables-mix "$l legacy, $n nft"
 fi
@@ -248,8 +251,8 @@ fi
 # A packet must pass every nftables table, even if ufw or firewalld accepts it. The chains of iptables are covered above,
 # unless nft wrote rules into them that iptables cannot read.
 # IPv6-only tables, such as those that Docker creates, are ignored because the cluster uses IPv4.
-t=; iptables -S 2>/dev/null | grep -q '^-P INPUT' && t='ip filter (INPUT|FORWARD)$|'
-nft list ruleset 2>/dev/null | awk -v skip="^(${t}ip6 |arp |bridge |inet firewalld )" '$1 == "table" {t = $2 " " $3} $1 == "chain" {c = $2; h = ""}
+t=; iptables -S 2>/dev/null | grep -q '^-P INPUT' && t='ip filter INPUT$|'
+nft list ruleset 2>/dev/null | awk -v skip="^(${t}ip filter FORWARD$|ip6 |arp |bridge |inet firewalld )" '$1 == "table" {t = $2 " " $3} $1 == "chain" {c = $2; h = ""}
   $1 == "type" && / hook (input|forward) / {h = / hook input / ? "input" : "forward"; d = /policy drop/; next}
   $1 == "}" {if (h != "" && d && t " " c !~ skip) print "net.byhand=" t, c, h; h = ""; next}
   h != "" && /^[ \t]*((counter( packets [0-9]+ bytes [0-9]+)?|log( prefix "[^"]*")?( level [a-z]+)?) )*(drop|reject)/ {d = 1}'

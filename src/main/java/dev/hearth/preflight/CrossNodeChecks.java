@@ -141,6 +141,11 @@ final class CrossNodeChecks {
                                             .orElse(""),
                             "-"));
         }
+        Optional<String> dropIn = node.survey().first("old.dropin");
+        if (dropIn.isPresent() && !node.node().adopted() && k3s.units().isEmpty() && !k3s.hasData()) {
+            return CheckResult.blocking(ProblemCode.PREFLIGHT_FOREIGN_K3S, dropIn.get(), "-")
+                    .withVariant("config");
+        }
         ClusterCaComparison signers = new ClusterCaComparison();
         nodes.stream()
                 .filter(SurveyedNode::isServer)
@@ -226,7 +231,8 @@ final class CrossNodeChecks {
 
     private CheckResult checkReachability(SurveyedNode node) {
         String unreachable = nodes.stream()
-                .map(other -> other.node())
+                .filter(SurveyedNode::hasPlannedAddress)
+                .map(SurveyedNode::node)
                 .filter(other -> !other.equals(node.node()))
                 .filter(other -> !node.facts().respondsToPing(other.address())
                         && node.facts().neighborMac(other.address()).isEmpty())

@@ -71,7 +71,7 @@ final class LanInterfaceChecks {
         if (!lan.isEmpty() && !alsoOnLan.isEmpty()) {
             return CheckResult.shouldFix(ProblemCode.PREFLIGHT_LAN_TWICE, describe(alsoOnLan), lan);
         }
-        return others.isEmpty()
+        return others.isEmpty() || lan.isEmpty()
                 ? CheckResult.ok(lan)
                 : CheckResult.info(ProblemCode.PREFLIGHT_OTHER_INTERFACES, describe(others));
     }

@@ -93,7 +93,7 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
     }
 
     private static Stream<SurveyedNode> otherNodes(SurveyedNode node, List<SurveyedNode> nodes) {
-        return nodes.stream().filter(other -> !other.node().equals(node.node()));
+        return nodes.stream().filter(other -> !other.node().equals(node.node()) && other.hasPlannedAddress());
     }
 
     /**

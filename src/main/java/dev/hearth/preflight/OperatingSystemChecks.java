@@ -47,7 +47,7 @@ final class OperatingSystemChecks {
             new NodeCheck("os.kconfig", OperatingSystemChecks::checkKernelOptions),
             new NodeCheck("os.modules", OperatingSystemChecks::checkKernelModules).requiring("os.module"),
             new NodeCheck("os.cgroup", OperatingSystemChecks::checkCgroups).requiring("os.controllers"),
-            new NodeCheck("os.iptables", OperatingSystemChecks::checkIptables)
+            NodeCheck.forNewNodes("os.iptables", OperatingSystemChecks::checkIptables)
                     .reading("os.iptables", "iptables v[0-9].*"),
             NodeCheck.forNewNodes("os.selinux", OperatingSystemChecks::checkSelinux)
                     .reading("os.selinux", "Enforcing|Permissive|Disabled"),

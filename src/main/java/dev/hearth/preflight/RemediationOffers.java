@@ -99,23 +99,35 @@ final class RemediationOffers {
      */
     Finding attachTo(Finding finding) {
         Problem problem = finding.problem();
-        if (problem != null && problem.code() == ProblemCode.PREFLIGHT_FIREWALL_BY_HAND) {
-            return new Finding(
-                    finding.check(),
-                    finding.node(),
-                    finding.status(),
-                    finding.found(),
-                    problem.withDetail(manualRules(finding)));
-        }
-        if (!needsAction(finding)) {
-            return finding;
+        if (problem == null || !finding.check().equals(Remediation.FIREWALL.checkId())) {
+            return needsAction(finding) ? finding.withOffers(offersFor(finding)) : finding;
         }
         Assessment assessment = assessments.get(finding.id());
-        return finding.check().equals(Remediation.FIREWALL.checkId())
-                        && assessment != null
-                        && assessment.status() instanceof RemediationStatus.NotNeeded notNeeded
+        if (assessment != null
+                && assessment.peers().workstation().isEmpty()
+                && nodeOf(finding).isServer()) {
+            problem = problem.withArg("code", "unknown-workstation")
+                    .withArg(
+                            "subnet",
+                            nodeOf(finding).spec().addresses().lan().subnet().toString());
+        }
+        if (problem.code() == ProblemCode.PREFLIGHT_FIREWALL_BY_HAND) {
+            return withProblem(finding, problem.withDetail(manualRules(finding)));
+        }
+        return assessment != null && assessment.status() instanceof RemediationStatus.NotNeeded notNeeded
                 ? CheckResult.ok(notNeeded.evidence().english()).toFinding(finding.check(), finding.node())
-                : finding.withOffers(offersFor(finding));
+                : withProblem(finding, problem).withOffers(offersFor(finding));
+    }
+
+    private static Finding withProblem(Finding finding, Problem problem) {
+        return new Finding(finding.check(), finding.node(), finding.status(), finding.found(), problem);
+    }
+
+    private SurveyedNode nodeOf(Finding finding) {
+        return nodes.stream()
+                .filter(each -> each.node().name().equals(finding.node()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**
@@ -123,10 +135,7 @@ final class RemediationOffers {
      * latter are no remediation here, because they would not resolve the finding.
      */
     private String manualRules(Finding finding) {
-        SurveyedNode node = nodes.stream()
-                .filter(each -> each.node().name().equals(finding.node()))
-                .findFirst()
-                .orElseThrow();
+        SurveyedNode node = nodeOf(finding);
         Assessment assessment = assessments.get(finding.id());
         return Stream.concat(
                         ManualFirewallRules.commands(

@@ -40,7 +40,7 @@ final class RootCauses {
                                 finding.problem() != null && finding.problem().code() == code))
                 .filter(finding -> finding.status() != Status.INFO)
                 // A file without a k3s service occupies no ports.
-                .filter(finding -> !finding.found().equals(K3sPaths.CONFIG))
+                .filter(finding -> !finding.found().startsWith(K3sPaths.CONFIG))
                 .toList();
         Stream<Finding> others = findings.stream()
                 .filter(finding -> !causes.contains(finding))

@@ -101,7 +101,6 @@ public final class SshPreflight implements Preflight {
             findings.addAll(CgroupVersionCheck.run(surveyedNodes, k3sVersionForNewNodes(spec, surveyedNodes)));
         }
         findings.addAll(new CrossNodeChecks(surveyedNodes).run());
-        new WorkstationReachabilityCheck(network).check(surveyedNodes).ifPresent(findings::add);
         List<NodeConnectivity> connectivity = surveyedNodes.size() > 1 ? probeConnectivity(surveyedNodes) : List.of();
         if (surveyedNodes.size() > 1) {
             for (NodeConnectivity nodeConnectivity : connectivity) {
@@ -114,6 +113,7 @@ public final class SshPreflight implements Preflight {
         }
         RemediationOffers offers = RemediationOffers.collect(surveyedNodes, connectivity, findings, hosts);
         findings.replaceAll(offers::attachTo);
+        new WorkstationReachabilityCheck(network).check(surveyedNodes, findings).ifPresent(findings::add);
         return new Report(
                 clock.instant(),
                 RootCauses.link(findings),

@@ -30,6 +30,11 @@ record SurveyedNode(ClusterSpec spec, NodeSpec node, NodeFacts facts, NodeClockO
         return (node.adopted() ? result.asInformational() : result).toFinding(check.id(), node.name());
     }
 
+    /** If not, {@code net.ip} reports it, and probes of that address would only blame the network. */
+    boolean hasPlannedAddress() {
+        return facts.interfaceOf(node.address()).isPresent();
+    }
+
     boolean hasFirewall() {
         return !survey().all("net.firewall").isEmpty()
                 || !survey().all("net.byhand").isEmpty();

@@ -25,12 +25,18 @@ record WorkstationReachabilityCheck(LocalNetwork network) {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * Returns a finding if the port is blocked. A node's own firewall is a separate finding ({@code net.fw}), which
-     * Hearth can remediate.
+     * Returns a finding if the port is blocked. A server is skipped while its own firewall has a finding
+     * ({@code net.fw}), because the rules of that finding may open the port.
      */
-    Optional<Finding> check(List<SurveyedNode> nodes) throws InterruptedException {
+    Optional<Finding> check(List<SurveyedNode> nodes, List<Finding> findings) throws InterruptedException {
+        List<String> closed = findings.stream()
+                .filter(finding -> finding.check().equals("net.fw") && finding.problem() != null)
+                .map(Finding::node)
+                .toList();
         List<SurveyedNode> servers = nodes.stream()
-                .filter(node -> node.isServer() && !node.hasFirewall())
+                .filter(node -> node.isServer()
+                        && node.hasPlannedAddress()
+                        && !closed.contains(node.node().name()))
                 .toList();
         String timedOut = Parallel.mapAllAtOnce(servers, this::findTimedOutEndpoint).stream()
                 .flatMap(Optional::stream)

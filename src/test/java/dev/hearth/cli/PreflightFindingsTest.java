@@ -33,6 +33,8 @@ import dev.hearth.simulator.fixture.StepFixture;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -55,10 +57,12 @@ class PreflightFindingsTest {
      * status and problem code, and optionally a text that must be printed.
      *
      * <p>In a replacement, a semicolon separates lines, and a leading asterisk applies it to all nodes, with
-     * {@code %1$s} as the node's number and {@code %2$s} as a checksum of its own. Keys that start with {@code plan.},
+     * {@code %1$s} as the node's number and {@code %2$s} as a checksum of its own. {@code %3$s} is a checksum that
+     * differs only on node1. A leading caret applies it to all nodes but node1. Keys that start with {@code plan.},
      * {@code ssh.} or {@code workstation.} change the plan and the connection instead.
      */
     private static final String CASES = """
+            add.api||^old.config=home;net.address=eth0 192.168.5.200/32 static|BLOCKING|ADD_VIP_UNREACHED
             id.hostname|id.hostname=node1|id.hostname=node2|BLOCKING|PREFLIGHT_HOSTNAME_TWICE|node2 (node1, node2)
             id.mac|52:54:00:00:00:11|52:54:00:00:00:12|BLOCKING|PREFLIGHT_MAC_TWICE
             id.machineid|machine-of-node1|machine-of-node2|BLOCKING|PREFLIGHT_MACHINE_ID_TWICE
@@ -77,6 +81,7 @@ class PreflightFindingsTest {
             net.cidr||plan.k3s.cluster-cidr=172.20.0.0/16;net.route=172.20.0.0/24 - docker0|BLOCKING|PREFLIGHT_CLUSTER_NETWORK|172.20.0.0/16, 10.43.0.0/16
             net.cidr||old.config=home;old.data=server;old.election=5000;old.network=cluster-cidr 172.20.0.0/16|BLOCKING|PREFLIGHT_CLUSTER_NETWORK_CHANGED|k3s.cluster-cidr: 172.20.0.0/16
             net.desktop||workstation.blocked=yes|SHOULD_FIX|PREFLIGHT_DESKTOP_WAY
+            net.desktop||workstation.blocked=yes;net.firewall=ufw;fw.ufw=allow from 0.0.0.0/0|SHOULD_FIX|PREFLIGHT_DESKTOP_WAY|192.168.5.11:6443
             net.fw||net.firewall=ufw|SHOULD_FIX|PREFLIGHT_FIREWALL
             net.fw||net.byhand=inet filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|nft insert rule inet filter input ip saddr 192.168.5.12 udp dport 8472 accept
             net.fw||net.byhand=ip filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|nftables table ip filter chain input
@@ -85,6 +90,8 @@ class PreflightFindingsTest {
             net.fw||net.byhand=iptables;ssh.client=10.8.0.7|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|-s 10.8.0.7 -p tcp --dport 6443
             net.fw|net.address=eth0|*net.byhand=iptables;net.address=eth0 192.168.5.6%1$s/24 static;net.address=eth0|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|-s 192.168.5.62 -p udp --dport 8472
             net.fw||net.firewall=ufw;ssh.client=10.8.0.7|SHOULD_FIX|PREFLIGHT_FIREWALL|ufw prepend allow from 10.8.0.7 to any port 6443 proto tcp
+            net.fw||net.firewall=ufw;ssh.client=fd00::7|SHOULD_FIX|PREFLIGHT_FIREWALL|open the API server only to 192.168.5.0/24
+            net.fw||net.byhand=iptables;ssh.client=fd00::7|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|also allow 6443/tcp from it
             net.fw||net.firewall=ufw;net.byhand=inet mine in input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND|ufw prepend allow from 192.168.5.12
             net.ip|192.168.5.11/24|192.168.5.99/24|BLOCKING|PREFLIGHT_ADDRESS
             net.ip||plan.nodes[0].interface=eth1|BLOCKING|PREFLIGHT_INTERFACE
@@ -119,8 +126,10 @@ class PreflightFindingsTest {
             old.k3s||old.config=home;old.unit=k3s-agent active|BLOCKING|NODE_CHANGED
             old.k3s||old.config=home;old.unit=k3s active;old.name=node9;old.data=server|BLOCKING|NODE_CHANGED
             old.k3s||old.config=foreign|BLOCKING|PREFLIGHT_FOREIGN_K3S|sudo mv /etc/rancher/k3s/config.yaml
+            old.k3s||old.dropin=/etc/rancher/k3s/config.yaml.d/join.yaml|BLOCKING|PREFLIGHT_FOREIGN_K3S|sudo mv /etc/rancher/k3s/config.yaml.d/join.yaml
             old.k3s||old.data=agent|BLOCKING|PREFLIGHT_FOREIGN_K3S|no k3s service, but /var/lib/rancher/k3s
             old.k3s||*old.config=home;old.data=server;old.authority=%2$s|BLOCKING|SERVERS_DIVIDED
+            old.k3s||*old.config=home;old.data=server;old.authority=%3$s|BLOCKING|SERVER_BEGAN_ANEW
             old.kube||old.service=microk8s|BLOCKING|PREFLIGHT_OTHER_KUBERNETES
             old.kube||old.service=docker|INFO|PREFLIGHT_DOCKER
             old.nodepw||old.nodepassword=yes|INFO|PREFLIGHT_OLD_NODE_PASSWORD
@@ -185,14 +194,14 @@ class PreflightFindingsTest {
         }
 
         String applyTo(String output, int node) {
-            if (node != 1 && !replacement.startsWith("*")) {
+            if (!replacement.startsWith("*") && (node == 1) == replacement.startsWith("^")) {
                 return output;
             }
             String lines = replacement
-                    .replaceFirst("^[*]", "")
+                    .replaceFirst("^[*^]", "")
                     .replaceAll("plan[.][^;]*", "plan=changed")
                     .replace(';', '\n')
-                    .formatted(node, String.valueOf(node).repeat(64));
+                    .formatted(node, String.valueOf(node).repeat(64), (node == 1 ? "a" : "b").repeat(64));
             return original.isEmpty()
                     ? output.replace("os.swap=0", "os.swap=0\n" + lines)
                     : output.replace(original, lines);
@@ -261,6 +270,21 @@ class PreflightFindingsTest {
         Stream.of(ProblemCode.values())
                 .filter(code -> code.name().startsWith("PREFLIGHT_") && code != ProblemCode.PREFLIGHT_NM_CLOUD)
                 .forEach(code -> uncovered.add(code.name()));
+        // Some checks use the code of the step that would fail.
+        for (String checks : List.of(
+                "OperatingSystemChecks",
+                "HostNameChecks",
+                "ResourceChecks",
+                "NetworkChecks",
+                "LanInterfaceChecks",
+                "PreviousInstallChecks",
+                "CrossNodeChecks",
+                "NodeConnectivity")) {
+            Pattern.compile("ProblemCode[.]([A-Z0-9_]+)")
+                    .matcher(Files.readString(Path.of("src/main/java/dev/hearth/preflight", checks + ".java")))
+                    .results()
+                    .forEach(match -> uncovered.add(match.group(1)));
+        }
         cases().forEach(each ->
                 uncovered.removeAll(Set.of(each.check(), each.code().name())));
         assertEquals(Set.of(), uncovered);
@@ -296,7 +320,6 @@ class PreflightFindingsTest {
                         blocked ? TcpProbeResult.State.NO_RESPONSE : TcpProbeResult.State.REFUSED, null);
             }
         };
-        defect.valueOf("ssh.client").map(Ipv4::of).ifPresent(fixture.node("node1")::setWorkstationAddress);
         return new SshPreflight(hosts, network, () -> NOW, any -> SimulatorFixtures.RELEASES).inspect(spec);
     }
 
@@ -315,8 +338,12 @@ class PreflightFindingsTest {
             case "mesh" -> defect.applyTo(output, node);
             case "remediation-status" ->
                 defect.valueOf("net.firewall")
-                        .map(tool -> output.replace("end=ok", "fw.tool=" + tool + "\nend=ok"))
+                        .map(tool -> output.replace(
+                                "end=ok",
+                                "fw.tool=" + tool + "\nfw.ufw="
+                                        + defect.valueOf("fw.ufw").orElse("allow 22") + "\nend=ok"))
                         .orElse(output);
+            case "client-address" -> defect.valueOf("ssh.client").orElse(output);
             default -> output;
         };
     }

@@ -79,10 +79,11 @@ final class PlantedFaults {
                 "--verbose");
         CommandResult result = CommandResult.await(Lab.startOnWorkstation(environment, log, command), log);
         String output = result.output();
+        System.out.println(output);
         assertEquals(
                 List.of(),
                 expected.stream().filter(text -> !output.contains(text)).toList(),
-                "Texts are missing from:\n" + output);
+                "missing texts");
         expected.clear();
         return result.assertExitCode(exitCode).output();
     }

@@ -128,6 +128,10 @@ class PreflightLabTest {
         lab.plant("node3", "start k3s sleep 600", "k3s is already installed on node3");
         lab.plant("node4", "start kubelet sleep 600", "Another Kubernetes distribution is on node4");
         lab.plant("node5", "ln -s /mnt/ssd/k3s /var/lib/rancher/k3s", "/var/lib/rancher/k3s -> /mnt/ssd/k3s");
+        lab.plant(
+                "node5",
+                "write /etc/rancher/k3s/config.yaml.d/join.yaml 'server: https://192.168.5.9:6443'",
+                "k3s is not installed, but /etc/rancher/k3s/config.yaml.d/join.yaml exists");
         lab.plant("node5", "ip link add cni0 type bridge", "Leftover Kubernetes networking on node5");
         lab.plant("node5", "write /etc/rancher/node/password old", "Leftover k3s node password on node5");
         lab.plant(
@@ -170,8 +174,14 @@ class PreflightLabTest {
                         "The IP address is on eth0, but the plan specifies eth1.",
                         "Planned IP address not found on node2",
                         "node1 cannot ping other nodes",
-                        "No response from node2 192.168.5.22.",
+                        "No response from node3 192.168.5.13.",
                         "Static IP inside the DHCP range on node5");
+        // Isolated ports of the switch cannot reach each other.
+        Lab.run(
+                "exec",
+                "sh",
+                "-c",
+                "bridge link set dev sw-node1 isolated on; bridge link set dev sw-node3 isolated on");
         lab.plant(
                 "node1",
                 "write /etc/resolv.conf 'nameserver 192.168.5.53\\noptions timeout:1 attempts:1'",
@@ -213,10 +223,15 @@ class PreflightLabTest {
                 "node5",
                 "write /etc/environment 'https_proxy=http://me:secret@192.168.5.15:3128\\nno_proxy=192.168.5.0/27'",
                 "Proxy: http://192.168.5.15:3128.",
-                "NO_PROXY: 192.168.5.200\n",
-                "node5 cannot reach image registries");
+                "NO_PROXY: 192.168.5.200\n");
+        lab.plant("node5", "iptables -A OUTPUT -p tcp --dport 443 -j REJECT", "No HTTPS response from https://");
 
-        assertFalse(lab.assertRefused(REFUSED).contains("me:secret"));
+        String output = lab.assertRefused(REFUSED);
+
+        assertNotPrinted("me:secret", output);
+        assertPrintedOnce("Found: node2 has 192.168.5.12 (eth0), but the plan specifies 192.168.5.22.", output);
+        assertNotPrinted("node2 192.168.5.22", output);
+        assertNotPrinted("192.168.5.22:6443", output);
     }
 
     @Test

@@ -202,7 +202,10 @@ public class PreflightChecksTest {
                 return port == 6443 ? new TcpProbeResult(state, null) : super.probeTcp(address, port, timeout);
             }
         };
-        Optional<Finding> blocked = new WorkstationReachabilityCheck(network).check(surveyedNodes(secondNodeLine));
+        List<SurveyedNode> nodes = surveyedNodes(secondNodeLine);
+        List<Finding> findings =
+                NetworkChecks.ALL.stream().map(nodes.get(1)::evaluate).toList();
+        Optional<Finding> blocked = new WorkstationReachabilityCheck(network).check(nodes, findings);
         assertEquals(Optional.ofNullable(found), blocked.map(Finding::found));
         assertTrue(blocked.stream().allMatch(finding -> finding.status() == Status.SHOULD_FIX), blocked::toString);
     }

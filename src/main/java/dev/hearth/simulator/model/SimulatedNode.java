@@ -46,7 +46,6 @@ public final class SimulatedNode {
     private boolean hasEtcdDirectory;
 
     private boolean usesCgroupV1;
-    private Ipv4 workstationAddress = SimulatedWorld.WORKSTATION;
     private final SimulatedLabelsAndTaints labelsAndTaints = new SimulatedLabelsAndTaints();
     private final List<String> extraFacts = new ArrayList<>();
 
@@ -115,15 +114,6 @@ public final class SimulatedNode {
 
     List<String> extraFacts() {
         return extraFacts;
-    }
-
-    /** Sets the address from which the node sees Hearth's connections. */
-    public void setWorkstationAddress(Ipv4 source) {
-        workstationAddress = source;
-    }
-
-    Ipv4 workstationAddress() {
-        return workstationAddress;
     }
 
     boolean usesCgroupV1() {

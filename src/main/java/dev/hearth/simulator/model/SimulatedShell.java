@@ -36,7 +36,7 @@ public final class SimulatedShell {
             case "may-work" -> new CommandResult(0, "", "");
             case "survey" -> success(SimulatedNodeFactsScript.render(world, node, args, receivedAt));
             case "mesh" -> success(probeConnectivity(args, now));
-            case "client-address" -> success(node.workstationAddress() + "\n");
+            case "client-address" -> success(SimulatedWorld.WORKSTATION + "\n");
             case "secrets-encrypted" -> success(hasEncryptedSecrets(first) ? "yes\n" : "no\n");
             case "read-file" -> file(first).map(file -> success(file.text())).orElseGet(SimulatedShell::absent);
             case "sum-file" ->
