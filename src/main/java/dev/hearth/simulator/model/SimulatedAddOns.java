@@ -83,9 +83,12 @@ final class SimulatedAddOns {
 
     private static LiveObject pendingPod(AddOn addOn, long index, boolean cordoned) {
         Map<String, String> unschedulable = Map.of(
-                "type", "PodScheduled",
-                "status", "False",
-                "reason", "Unschedulable",
+                "type",
+                "PodScheduled",
+                "status",
+                "False",
+                "reason",
+                "Unschedulable",
                 "message",
                 "0/3 nodes are available: 1 node(s) %s, 2 node(s) didn't match pod topology spread constraints."
                         .formatted(cordoned ? "were unschedulable" : "had untolerated taint(s)"));

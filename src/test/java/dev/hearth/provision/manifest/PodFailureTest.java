@@ -210,6 +210,9 @@ class PodFailureTest {
     @Test
     void countsImagePullAsProgressUntilItEndsOrItsNodeFails() throws Exception {
         ProbeResult waiting = ProbeResult.needed(LocalizableMessage.verbatim("0/1 ready"));
+        cluster.put(
+                DEPLOYMENT,
+                Map.of("spec", Map.of("replicas", 1, "selector", Map.of("matchLabels", Map.of("app", "traefik")))));
         putPullingPod("node1");
         // The first sandboxes of a node fail until flannel has started.
         putEvent("a", "2026-11-22T20:00:00Z", "open /run/flannel/subnet.env: no such file or directory");
@@ -218,7 +221,8 @@ class PodFailureTest {
         assertEquals(Optional.empty(), diagnose());
         assertEquals(
                 new ProbeResult.Progressing(MessageKey.PULLING_IMAGE.of("node1", "traefik:v3")),
-                ImagePulls.explain(waiting, "traefik", cluster.objects()));
+                ApplyManifestsStep.checkRollout(cluster.apis.open("192.168.5.11", cluster.kubeconfig()), DEPLOYMENT)
+                        .orElseThrow());
 
         ProbeResult limited =
                 new ProbeResult.Stalled(waiting.summary(), Problem.blocking(ProblemCode.IMAGE_RATE_LIMITED));
