@@ -10,6 +10,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.Preflight;
 import dev.hearth.provision.context.OffClusterServices;
 import dev.hearth.provision.health.JoinPreflight;
+import dev.hearth.provision.k3s.KeepPodDnsStep;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -71,6 +72,10 @@ public final class AddNode {
                                 platform.git(),
                                 services.recoveryStorage().folder()),
                         services.recoveryStorage());
-        return new BuildCluster(ports).plan(spec, checkedServices).withOperation(OperationType.ADD_NODE);
+        return asAddition(new BuildCluster(ports).plan(spec, checkedServices));
+    }
+
+    static PreparedPlan asAddition(PreparedPlan build) {
+        return build.withPlan(KeepPodDnsStep.addTo(build.plan(), build.spec())).withOperation(OperationType.ADD_NODE);
     }
 }

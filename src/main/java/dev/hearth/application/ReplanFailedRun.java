@@ -32,6 +32,7 @@ public final class ReplanFailedRun {
 
     public PreparedPlan plan(OperationType operation, ClusterSpec spec) throws ProblemException, InterruptedException {
         return switch (operation) {
+            case ADD_NODE -> AddNode.asAddition(build.plan(spec));
             case REPAIR -> repair.plan(spec);
             case SEALING_KEY -> rotateKey.plan(spec);
             case UPGRADE -> upgrade.plan(spec);

@@ -69,6 +69,12 @@ public final class ScriptOutput {
         return new ScriptOutput(valid, malformed);
     }
 
+    public ScriptOutput without(String... keys) {
+        Map<String, List<String>> kept = new TreeMap<>(values);
+        List.of(keys).forEach(kept::remove);
+        return new ScriptOutput(kept, unexpected);
+    }
+
     /** An empty value is valid: the program that provides it is missing. */
     private static boolean hasFormat(String value, @Nullable Pattern format) {
         return format == null || value.isEmpty() || format.matcher(value).matches();

@@ -192,6 +192,24 @@ class K3sSettingsIT extends AbstractCommandTest {
     }
 
     @Test
+    void addsNodeWithoutRestartingNodesThatLackPodResolvConf() throws Exception {
+        build(1, "control-plane");
+        adapters.homelab().world().cluster().setWildcardSearchDomain("lan");
+        String before = config(1);
+        verbose = false;
+
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node2", "--host", "192.168.5.12", "--accept-new-host-keys"),
+                this::output);
+
+        assertTrue(output().contains("A repair is pending on node1"), this::output);
+        assertEquals(before, config(1));
+        assertTrue(config(2).contains("resolv-conf"));
+        assertEquals(ExitCodes.CHANGES, run("plan", plan), this::output);
+    }
+
+    @Test
     void podsOfNewClusterAreNotHijackedByWildcard() throws Exception {
         adapters.homelab().world().cluster().setWildcardSearchDomain("lan");
         build(1, "");

@@ -64,6 +64,7 @@ public enum MessageKey {
     CUSTOM_SETTINGS("keys", "path", "directory"),
     CUSTOM_SETTINGS_REMOVED("keys", "path", "node", "backup"),
     POD_RESOLV_CONF("path", "domains"),
+    POD_DNS_REPAIR_PENDING("node", "domains"),
     CONFIG_LOADED("path"),
     RUNNING_SETTINGS_DIFFER("keys"),
     CHANGED_SINCE_START("path"),
@@ -268,6 +269,8 @@ public enum MessageKey {
     // Health probes
     POD_NETWORK_ON("nodes"),
     POD_DNS_ON("nodes"),
+    POD_DNS_FOR("name"),
+    UNRESOLVED_HERE_TOO,
     NO_POD_FOR_PROBE,
     NO_CORE_DNS_POD,
     ETCD_ALARMS,

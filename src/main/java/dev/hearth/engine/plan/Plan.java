@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * An immutable list of steps in topological order. A step's <em>ordinal</em> is its zero-based index in {@link #steps}.
@@ -107,6 +108,11 @@ public final class Plan {
                 .filter(step -> !removed.contains(step.info().id()))
                 .toList();
         return new Plan(remaining, durationStats, indexById(remaining), enforceRecommendedEdges);
+    }
+
+    /** Returns a copy with each step replaced by one that has the same {@link StepInfo}. */
+    public Plan withEachStep(UnaryOperator<Step> replacement) {
+        return new Plan(steps.stream().map(replacement).toList(), durationStats, ordinals, enforceRecommendedEdges);
     }
 
     private static Map<StepId, Integer> indexById(List<Step> steps) {
