@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Describes a {@link RunSummary} in plain sentences. None of them quotes a probe's answer. */
 public record RunNarrator(RunSummary summary, Texts texts) {
@@ -160,8 +161,12 @@ public record RunNarrator(RunSummary summary, Texts texts) {
     public List<String> sideEffects() {
         return IntStream.range(0, summary.run().plan().size())
                 .mapToObj(step -> summary.run().step(step).evidence())
-                .filter(evidence -> evidence.find(StepFact.Notice.class).isPresent())
-                .map(evidence -> texts.get(evidence.message()))
+                .flatMap(evidence -> Stream.concat(
+                        evidence.find(StepFact.Notice.class).map(_ -> texts.get(evidence.message())).stream(),
+                        evidence
+                                .find(StepFact.K3sLeftInstalled.class)
+                                .map(left -> texts.get("removal.returns", Map.of("node", left.node())))
+                                .stream()))
                 .toList();
     }
 

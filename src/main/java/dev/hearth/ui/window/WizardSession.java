@@ -282,6 +282,7 @@ public final class WizardSession {
                                 : phase == RunPhase.READY ? ShortTask.State.SUCCEEDED : ShortTask.State.UNFINISHED),
                 run.headlineProperty(),
                 run.activityProperty(),
+                run.sideEffectsProperty(),
                 run.progressProperty(),
                 run.problems(),
                 run::retry,

@@ -76,7 +76,7 @@ final class HeaderView extends HBox {
         getChildren().add(menu);
     }
 
-    /** Creates a button to a page outside the wizard. It is disabled while a run is in progress. */
+    /** Creates a button to a page outside the wizard. It is disabled during a run that the page does not show. */
     private Button navigationButton(WizardViewModel wizard, PageId target, String id, Icon icon, String textKey) {
         Button button =
                 Buttons.of(id, icon, texts.get(textKey), () -> wizard.navigateTo(target), Styles.FLAT, "h-breadcrumb");
@@ -90,7 +90,7 @@ final class HeaderView extends HBox {
         button.disableProperty()
                 .bind(wizard.currentProperty()
                         .flatMap(page -> wizard.page(page).mayGoBack())
-                        .map(mayLeave -> !mayLeave));
+                        .flatMap(mayLeave -> wizard.page(target).showsRun().map(showsRun -> !mayLeave && !showsRun)));
         return button;
     }
 

@@ -78,6 +78,11 @@ public interface PageModel {
         return true;
     }
 
+    /** Returns whether the page shows the current run, so that the user may switch to it during that run. */
+    default ObservableValue<Boolean> showsRun() {
+        return new SimpleBooleanProperty(false);
+    }
+
     /** Returns whether the user may currently go back to an earlier page. */
     default ObservableValue<Boolean> mayGoBack() {
         return new SimpleBooleanProperty(true);

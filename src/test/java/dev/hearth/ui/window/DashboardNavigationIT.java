@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.FailoverTiming;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.page.run.RunPhase;
+import dev.hearth.ui.page.run.RunViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
@@ -26,11 +31,13 @@ import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import javafx.application.Platform;
@@ -127,11 +134,19 @@ class DashboardNavigationIT {
     }
 
     @Test
-    void showsProgressAndResultOfShortTaskOnDashboard() throws Exception {
+    void stopsRetriesAndFinishesShortTaskOnDashboard() throws Exception {
         try (SimulatedCluster cluster = SimulatedCluster.built(3)) {
             adapters = new InstrumentedAdapters(cluster);
             adapters.hosts.trust(cluster.draft.get());
-            open(SessionFixture::create, 3);
+            CountDownLatch release = new CountDownLatch(1);
+            adapters.hosts.onConnect = () -> {
+                if (adapters.runs.contains(RunEvent.Mode.APPLY)) {
+                    release.await();
+                }
+                return null;
+            };
+            adapters.lockProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "lock")));
+            open(SessionFixture::withBackgroundThreads, 3);
             click("open-practice");
             click("section-backups");
             click("cluster-snapshot");
@@ -140,22 +155,32 @@ class DashboardNavigationIT {
                 Fx.run(() -> ((TextInputControl) input).setText("practice"));
             }
             click("maintenance-go");
-
             click("maintenance-go");
 
-            Fx.await("the result is shown", () -> find("task-close") != null);
+            click("task-log-open");
+            assertEquals(PageId.RUN, page());
+            assertTrue(find("open-all-clusters").isDisabled());
+            click("open-dashboard");
+            assertEquals(PageId.CLUSTER, page());
+            click("task-stop");
+            RunViewModel run = (RunViewModel) session.wizard().page(PageId.RUN);
+            assertEquals(RunPhase.FINISHING, Fx.get(() -> run.phaseProperty().getValue()));
+            release.countDown();
+            Fx.await("the run has ended", () -> find("task-retry") != null);
+            adapters.lockProblem = Optional.empty();
+            click("task-retry");
+
+            Fx.await("the result is shown", () -> find("task-close") != null && find("task-retry") == null);
             assertEquals(PageId.CLUSTER, page());
             assertEquals(
                     Texts.forLocale(Locale.ENGLISH).get("run.operation.snapshot.ready"),
                     ((Labeled) find("task-headline")).getText());
             Screenshots.takeInBothThemes(stage, "cluster-task-done", session.view()::show);
-            click("task-log-open");
-            assertEquals(PageId.RUN, page());
         }
     }
 
     @Test
-    void offersToUpdatePlanFileAfterPlanHasChanged(@TempDir Path folder) throws Exception {
+    void offersToUpdateOutdatedPlanFileAndToOpenEditedOne(@TempDir Path folder) throws Exception {
         adapters = new InstrumentedAdapters(SimulatedCluster.shared(3));
         open(SessionFixture::create, 3);
         Path file = folder.resolve("practice.hearth.yaml");
@@ -170,6 +195,15 @@ class DashboardNavigationIT {
 
         assertEquals(2, adapters.planFiles().read(file).draft().nodes().size());
         assertNull(find("plan-file-update"));
+
+        adapters.planFiles().write(adapters.planFiles().read(file).draft().withText("advanced.failover", "fast"), file);
+        Files.setLastModifiedTime(
+                file, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 60_000));
+        click("cluster-refresh");
+        click("plan-file-load");
+        assertEquals(
+                Optional.of(FailoverTiming.FAST),
+                Fx.get(() -> session.draft().spec().map(ClusterSpec::failover)));
     }
 
     @Test

@@ -59,6 +59,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<ClusterReading> reading = new SimpleObjectProperty<>(ClusterReading.NONE);
     private final BooleanProperty busy = new SimpleBooleanProperty();
+    private final BooleanProperty showsRun = new SimpleBooleanProperty();
     private final AsyncValue<Optional<SnapshotDownload>> lastDownload;
     private final AsyncValue<Optional<VolumeInventory>> storedVolumes;
     private final ObservableValue<Boolean> idle;
@@ -145,6 +146,11 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     @Override
     public ObservableValue<Boolean> mayGoBack() {
         return busy.not();
+    }
+
+    @Override
+    public BooleanProperty showsRun() {
+        return showsRun;
     }
 
     @Override

@@ -97,6 +97,7 @@ public final class MaintenanceViewModel {
         });
         kitMissing.stateProperty().subscribe((_, _) -> recompute());
         typedName.subscribe((_, _) -> recompute());
+        task.subscribe(shown -> cluster.showsRun().set(shown.isPresent()));
         dialog.subscribe((_, open) -> cluster.setDialogOpen(open.isPresent()));
         cluster.dryRunProperty().subscribe((_, _) -> recompute());
         cluster.statusProperty().subscribe((_, _) -> recompute());

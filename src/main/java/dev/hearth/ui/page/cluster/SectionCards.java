@@ -186,6 +186,7 @@ final class SectionCards {
                 Icon.NEXT,
                 texts.get(textKey),
                 () -> navigation.toPage().accept(page));
+        button.disableProperty().bind(controls.model().cluster().busyProperty());
         button.setMinWidth(Region.USE_PREF_SIZE);
         return button;
     }

@@ -9,6 +9,7 @@ import javafx.beans.value.ObservableValue;
  * The run of an operation that is shown on the dashboard. The Build page's model executes it, so that there is only one
  * run at a time, and its steps and log are available there.
  *
+ * @param sideEffects what the user must know about the run, whatever its outcome
  * @param problems why the run failed or is stalled
  * @param showDetails opens the Build page
  */
@@ -16,6 +17,7 @@ public record ShortTask(
         ObservableValue<State> state,
         ObservableValue<String> headline,
         ObservableValue<String> activity,
+        ObservableValue<String> sideEffects,
         ObservableValue<Number> progress,
         ObservableValue<List<Problem>> problems,
 

@@ -7,6 +7,7 @@ import dev.hearth.domain.problem.Severity;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemView;
 import dev.hearth.ui.fx.Icon;
@@ -33,10 +34,12 @@ final class TaskBanner extends VBox {
         this.model = controls.model();
         this.texts = model.texts();
         setId("cluster-task");
+        setSpacing(8);
         managedProperty().bind(visibleProperty());
         model.taskProperty().subscribe(_ -> update());
         task.state().subscribe((_, _) -> update());
         task.problems().subscribe((_, _) -> update());
+        task.sideEffects().subscribe((_, _) -> update());
     }
 
     private void update() {
@@ -44,6 +47,12 @@ final class TaskBanner extends VBox {
         getChildren()
                 .setAll(model.taskProperty().get().map(this::create).stream().toList());
         setVisible(!getChildren().isEmpty());
+        if (isVisible() && !task.sideEffects().getValue().isEmpty()) {
+            IconText warning =
+                    new IconText(Icon.WARNING, "h-warn", task.sideEffects().getValue());
+            warning.setId("task-side-effects");
+            getChildren().add(warning);
+        }
         if (focused) {
             focus();
         }

@@ -197,7 +197,7 @@ public final class RunPage implements WizardPage {
         elapsed.setText(texts.get(
                 phase == RunPhase.READY ? "run.elapsed.total" : "run.elapsed",
                 Map.of("duration", PlanLabels.formatDuration(summary.elapsed()))));
-        sideEffects.setText(model.sideEffects());
+        sideEffects.setText(model.sideEffectsProperty().getValue());
         sideEffects.setVisible(!sideEffects.getText().isEmpty());
         progress.setVisible(!hasProblem);
         (phase == RunPhase.READY ? Tone.GOOD : phase.isStopped() ? Tone.STOPPED : Tone.BUSY).applyTo(progress);

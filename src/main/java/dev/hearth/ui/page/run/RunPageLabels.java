@@ -6,15 +6,12 @@ import dev.hearth.application.progress.RunNarrator;
 import dev.hearth.application.progress.RunOutline.Section;
 import dev.hearth.application.progress.RunSummary;
 import dev.hearth.application.run.OperationType;
-import dev.hearth.domain.message.StepFact;
-import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.steps.PlanLabels;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** Selects the texts and the next page of a run according to its operation. */
 final class RunPageLabels {
@@ -57,9 +54,8 @@ final class RunPageLabels {
             return texts.get(isBuild(summary) ? "run.stop.build" : "run.lead.stopped");
         } else if (phase == RunPhase.READY) {
             return texts.get(
-                            isBuild(summary) ? "run.lead.built" : "run.lead.ready",
-                            Map.of("count", sections.size(), "duration", PlanLabels.formatDuration(summary.elapsed())))
-                    + rejoinWarning(summary.run(), texts);
+                    isBuild(summary) ? "run.lead.built" : "run.lead.ready",
+                    Map.of("count", sections.size(), "duration", PlanLabels.formatDuration(summary.elapsed())));
         }
         return summary.current()
                 .map(section -> isBuild(summary)
@@ -75,16 +71,6 @@ final class RunPageLabels {
 
     private static boolean isBuild(RunSummary summary) {
         return summary.outline().hasComponents() && summary.outline().prepared().operation() == OperationType.BUILD;
-    }
-
-    /** Warns that a removed node could not be reached: k3s is still installed there, so it will rejoin by itself. */
-    private static String rejoinWarning(RunState run, Texts texts) {
-        return IntStream.range(0, run.plan().size())
-                .boxed()
-                .flatMap(step -> run.step(step.intValue()).evidence().find(StepFact.K3sLeftInstalled.class).stream())
-                .findFirst()
-                .map(fact -> " " + texts.get("removal.returns", Map.of("node", fact.node())))
-                .orElse("");
     }
 
     /** Returns the text of the primary button. The button is hidden during a run and after an unsuccessful build. */

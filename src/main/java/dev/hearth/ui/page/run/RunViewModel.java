@@ -80,6 +80,7 @@ public final class RunViewModel implements PageModel {
     private final StringProperty headline = new SimpleStringProperty("");
     private final StringProperty activity = new SimpleStringProperty("");
     private final StringProperty notice = new SimpleStringProperty("");
+    private final StringProperty sideEffectsText = new SimpleStringProperty("");
     private final StringProperty primaryText = new SimpleStringProperty(HIDDEN);
     private final SimpleBooleanProperty mayGoBack = new SimpleBooleanProperty(true);
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
@@ -354,6 +355,7 @@ public final class RunViewModel implements PageModel {
         primaryText.set(RunPageLabels.primaryButtonText(operation(), phase.get(), texts()));
         mayGoBack.set(!isRunning());
         sideEffects.addAll(narrator.sideEffects());
+        sideEffectsText.set(String.join("\n", sideEffects));
         List<Problem> found = findProblems(run, failed.values());
         // A property notifies its listeners of every new instance, even an equal one.
         if (!found.equals(problems.get())) {
@@ -455,8 +457,8 @@ public final class RunViewModel implements PageModel {
     }
 
     /** Returns the side effects of all attempts to run this plan, one per line. A retry does not report them again. */
-    String sideEffects() {
-        return String.join("\n", sideEffects);
+    public ObservableValue<String> sideEffectsProperty() {
+        return sideEffectsText;
     }
 
     RunSelection selection() {

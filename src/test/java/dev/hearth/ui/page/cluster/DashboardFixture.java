@@ -76,6 +76,7 @@ final class DashboardFixture {
     final DraftModel draft;
     final RecordingHosts hosts;
     final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    final SimpleStringProperty taskSideEffects = new SimpleStringProperty("");
     Locale locale = Locale.ENGLISH;
     /** The secrets that the user has entered, initially those of the nodes. The simulator has its own store. */
     final SecretStore secrets = new InMemorySecretStore(Map.of());
@@ -215,6 +216,7 @@ final class DashboardFixture {
                         new SimpleObjectProperty<>(ShortTask.State.RUNNING),
                         new SimpleStringProperty(""),
                         new SimpleStringProperty(""),
+                        taskSideEffects,
                         new SimpleDoubleProperty(),
                         new SimpleObjectProperty<>(List.of()),
                         () -> {},

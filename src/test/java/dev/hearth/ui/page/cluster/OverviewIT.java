@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.AccessibleAction;
@@ -113,6 +114,18 @@ class OverviewIT {
 
         show("dashboard-unplanned", 1280, scene -> click(scene, "section-nodes"))
                 .assertShows("node-node3-state", "Not in the plan");
+    }
+
+    @Test
+    void taskWarnsThatUnreachableNodeWillRejoin() {
+        fixture = DashboardFixture.shared(3);
+        fixture.taskSideEffects.set(fixture.context().texts().get("removal.returns", Map.of("node", "node3")));
+
+        show(
+                        "dashboard-task-warning",
+                        1280,
+                        scene -> DashboardFixture.confirm(maintenance, RemoveNodeOperation.of("node3")))
+                .assertShows("task-side-effects", "rejoins the cluster");
     }
 
     @Test

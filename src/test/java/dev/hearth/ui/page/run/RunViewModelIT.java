@@ -344,10 +344,10 @@ class RunViewModelIT {
                         "node2/connect",
                         StepObservation.of(
                                 MessageKey.K3S_STILL_INSTALLED.of("node2"), new StepFact.K3sLeftInstalled("node2")));
-        scenario.end(RunEvent.Outcome.READY);
-        assertTrue(
-                model.activityProperty().get().endsWith(texts.get("removal.returns", Map.of("node", "node2"))),
-                model.activityProperty().get());
+        scenario.end(RunEvent.Outcome.FAILED);
+        assertEquals(
+                texts.get("removal.returns", Map.of("node", "node2")),
+                model.sideEffectsProperty().getValue());
     }
 
     @Test
