@@ -141,6 +141,11 @@ record ComponentHealthReport(ClusterHealth health, Texts texts) {
                 .filter(node -> node.state() == NodeHealth.State.OFFLINE)
                 .map(NodeHealth::name)
                 .collect(Collectors.joining(","));
+        if (condition
+                .filter(found -> found.isOutage() && found.action() == ClusterCondition.Action.NONE)
+                .isPresent()) {
+            return Optional.empty();
+        }
         return condition
                 .map(ClusterCondition::action)
                 .or(() -> repairHelps ? Optional.of(ClusterCondition.Action.REPAIR) : Optional.empty())

@@ -6,6 +6,7 @@ import dev.hearth.application.CheckHealth;
 import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.application.UpgradeCluster;
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterCondition;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
@@ -48,6 +49,9 @@ final class StatusCommand extends Subcommand {
         ComponentHealthReport components = new ComponentHealthReport(health, terminal.texts());
         if (!terminal.isJson()) {
             components.conditionLines().forEach(terminal::printLine);
+        }
+        if (!terminal.isJson()
+                && health.condition().filter(ClusterCondition::isOutage).isEmpty()) {
             HealthText.describeAvailability(health, spec, terminal.texts()).forEach(terminal::printLine);
             terminal.printLine("");
             components.lines().forEach(terminal::printLine);

@@ -12,12 +12,18 @@ import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.UserApp;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.NodeClient;
 import dev.hearth.provision.cluster.VolumeObject;
+import dev.hearth.provision.health.apps.AppHealthCheck;
+import dev.hearth.provision.health.probe.ClusterSnapshot;
+import dev.hearth.provision.health.probe.K3sHealth;
+import dev.hearth.provision.health.probe.ServerPorts;
+import dev.hearth.provision.health.probe.WorkloadHealth;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedWorld;
 import java.nio.file.Files;
@@ -133,7 +139,37 @@ class AppCareIT extends AbstractCommandTest {
         adapters.homelab().setPower("node3", false);
         run("status", plan);
         assertTrue(out.toString().startsWith("The cluster is powered off or unreachable."), this::output);
+        assertEquals(3, out.toString().lines().filter(line -> !line.isBlank()).count(), this::output);
         assertFalse(status(ExitCodes.BROKEN).has("apps"));
+    }
+
+    @Test
+    void doesNotCountReadyPodOfDeletedNode() throws Exception {
+        build(1, "control-plane");
+        apply("""
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: notes, namespace: notes}
+        spec: {selector: {matchLabels: {app: notes}}}
+        """);
+        adapters.homelab().clock().sleep(Duration.ofSeconds(20));
+        ClusterSnapshot live = ClusterSnapshot.read(
+                api(),
+                ServerPorts.probe(spec(), adapters.network()),
+                adapters.network(),
+                adapters.clock().instant());
+        assertEquals(
+                UserApp.State.HEALTHY,
+                AppHealthCheck.run(List.of(), live).getFirst().state());
+
+        ClusterSnapshot deleted = new ClusterSnapshot(
+                live.api(), List.of(), List.of(), live.servers(), live.workloads(), live.pods(), live.now());
+
+        UserApp app = AppHealthCheck.run(List.of(), deleted).getFirst();
+        assertEquals(UserApp.State.DOWN, app.state());
+        assertEquals("node-deleted", app.cause().orElseThrow().args().get("code"));
+        assertFalse(
+                WorkloadHealth.check(List.of(K3sHealth.CORE_DNS), true, deleted).isRunning());
     }
 
     @Test

@@ -145,19 +145,23 @@ class ComponentHealthIT extends AbstractCommandTest {
         adapters.homelab().world().cluster().setEtcdFull(false);
 
         adapters.homelab().setPower("node3", false);
+        // Kubernetes still reports the pods on node3 as ready.
+        Map<String, String> withoutNode3 = Map.of(
+                "k3s",
+                "degraded node-unavailable workload-not-ready",
+                "cert-manager",
+                "degraded workload-not-ready",
+                "traefik",
+                "degraded workload-not-ready");
         assertStatus(
                 ExitCodes.DEGRADED,
-                Map.of("k3s", "degraded node-unavailable"),
+                withoutNode3,
                 "Server node3 is unreachable",
                 "2/3 nodes available",
                 "node3 is offline.",
                 "Next: power node3 on.");
         adapters.homelab().clock().sleep(Duration.ofMinutes(1));
-        assertStatus(
-                ExitCodes.DEGRADED,
-                Map.of("k3s", "degraded node-unavailable"),
-                "Ready=Unknown",
-                "node3 has been offline for 1 min.");
+        assertStatus(ExitCodes.DEGRADED, withoutNode3, "Ready=Unknown", "node3 has been offline for 1 min.");
 
         adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);

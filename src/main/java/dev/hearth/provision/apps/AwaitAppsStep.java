@@ -101,10 +101,11 @@ public final class AwaitAppsStep implements Step {
                 ClusterSnapshot.read(api, ServerPorts.probe(spec, ports.network()), ports.network(), now));
     }
 
-    /** The variants of those problems name a cause that waiting does not remove. */
+    /** Their variants name causes that waiting does not remove, but Kubernetes replaces the pods of a deleted Node. */
     private static boolean mayRecover(UserApp app) {
         return app.cause()
-                .map(cause -> PASSING.contains(cause.code()) && !cause.args().containsKey("code"))
+                .map(cause -> PASSING.contains(cause.code())
+                        && cause.args().getOrDefault("code", "node-deleted").equals("node-deleted"))
                 .orElse(true);
     }
 

@@ -26,6 +26,7 @@ import dev.hearth.provision.health.probe.ClusterSnapshot;
 import dev.hearth.provision.health.probe.ControlPlaneProbes;
 import dev.hearth.provision.health.probe.K3sHealth;
 import dev.hearth.provision.health.probe.NodeHealthCheck;
+import dev.hearth.provision.health.probe.OutsideDnsProbe;
 import dev.hearth.provision.health.probe.ProbeFindings;
 import dev.hearth.provision.health.probe.ServerPorts;
 import dev.hearth.provision.health.probe.WorkloadHealth;
@@ -54,7 +55,7 @@ public final class ClusterHealthCheck {
     private static final int MAX_CONCURRENT_CHECKS = 2;
 
     /** Without quorum, an API server accepts requests and then waits for etcd until they time out. */
-    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(3);
 
     private final List<Component> components;
     private final List<Component> planned;
@@ -93,12 +94,14 @@ public final class ClusterHealthCheck {
 
     /**
      * Returns the cluster's health. The check is repeated before the cluster is reported as down, because a busy host
-     * responds late.
+     * responds late. Without a majority of servers, it waits for one round of probes, and then for a second round and
+     * {@link #READINESS_TIMEOUT} at the same time.
      *
      * @throws ProblemException if the cluster is reachable but its health cannot be read
      */
     public ClusterHealth check() throws ProblemException, InterruptedException {
-        Reachability first = probe();
+        Concurrent<Reachability, Boolean> start = Concurrent.both(this::probe, this::prepareClient);
+        Reachability first = start.first();
         Concurrent<Reachability, Boolean> confirmed = hasMajority(first) && first.vip()
                 ? new Concurrent<>(first, true)
                 : Concurrent.both(this::probe, () -> hasMajority(first) || isAnyApiReady(first));
@@ -107,7 +110,7 @@ public final class ClusterHealthCheck {
             return withoutApi(false, reach, Optional.empty());
         }
         // Fetching a missing kubeconfig takes long enough for the VIP to move.
-        if (reach.vip() || !hasLocalKubeconfig()) {
+        if (reach.vip() || !start.second()) {
             Optional<ClusterHealth> found = checkWhileVipResponds(reach);
             if (found.isPresent()) {
                 return found.get();
@@ -128,9 +131,13 @@ public final class ClusterHealthCheck {
                 results.first(), results.second().first(), results.second().second());
     }
 
-    private boolean hasLocalKubeconfig() {
+    /**
+     * Loads the API client, which takes a second in a new process, and returns whether there is a local kubeconfig. It
+     * does not connect.
+     */
+    private boolean prepareClient() {
         try {
-            LocalKubeconfig.loadLocal(ports, now);
+            var _ = ports.apis().open(spec.addresses().vip().toString(), LocalKubeconfig.loadLocal(ports, now));
             return true;
         } catch (ProblemException e) {
             return false;
@@ -179,7 +186,7 @@ public final class ClusterHealthCheck {
     private Optional<ClusterHealth> checkWhileVipResponds(Reachability reach)
             throws ProblemException, InterruptedException {
         try {
-            return new VipWatchdog(PING_TIMEOUT, this::pingVip).run(() -> checkAtVipWithRetry(reach.servers()));
+            return new VipWatchdog(PING_TIMEOUT, this::pingVip).run(() -> checkAtVipWithRetry(reach));
         } catch (ProblemException e) {
             for (int attempt = 0; attempt < 2; attempt++) {
                 if (pingVip()) {
@@ -198,10 +205,11 @@ public final class ClusterHealthCheck {
                 .toList();
     }
 
-    private Optional<ClusterHealth> checkAtVipWithRetry(ServerPorts servers)
+    /** An ingress that missed the first probe too needs no further confirmation. */
+    private Optional<ClusterHealth> checkAtVipWithRetry(Reachability reach)
             throws ProblemException, InterruptedException {
         Optional<ClusterHealth> found =
-                checkAtVip(servers).filter(health -> health.level(true) != ClusterHealth.Level.BROKEN);
+                checkAtVip(reach.servers()).filter(health -> health.ingressReachable() || !reach.ingress());
         return found.isPresent() ? found : checkAtVip(ServerPorts.probe(spec, ports.network()));
     }
 
@@ -335,8 +343,10 @@ public final class ClusterHealthCheck {
         ComponentHealth health;
         if (component.id().equals(ComponentId.K3S)) {
             Optional<LocalDate> expiry = LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now);
-            ProbeFindings probes = ControlPlaneProbes.runWithHijackCheck(
-                    cluster, server -> ports.apis().open(server.toString(), kubeconfig));
+            ProbeFindings probes = ControlPlaneProbes.run(
+                    cluster,
+                    server -> ports.apis().open(server.toString(), kubeconfig),
+                    new OutsideDnsProbe(spec, ports.network()));
             health = K3sHealth.check(spec, cluster, workloads, probes, expiry);
             findings = new HealthFindings(
                     health.keyFigure(),
@@ -346,7 +356,7 @@ public final class ClusterHealthCheck {
                             .orElse(Map.of()));
         } else if (planned.contains(component) || !workloads.workloads().isEmpty()) {
             findings = component.checkHealth(contextFor(component, workloads, cluster, address));
-            health = combine(component.id(), workloads, findings);
+            health = combine(component.id(), workloads, findings, cluster);
         } else {
             return Optional.empty();
         }
@@ -355,7 +365,7 @@ public final class ClusterHealthCheck {
         if (isManaged(component)) {
             warnings.addAll(workloads.findUnspread(component.workloads(), cluster));
         }
-        return Optional.of(new Checked(health.withWarnings(warnings), workloads.counts(), findings));
+        return Optional.of(new Checked(health.withWarnings(warnings), workloads.counts(cluster), findings));
     }
 
     private HealthContext contextFor(
@@ -376,7 +386,8 @@ public final class ClusterHealthCheck {
         return planned.contains(component) && !(component.isControlPlane() && spec.isAdopted());
     }
 
-    private static ComponentHealth combine(ComponentId id, WorkloadHealth workloads, HealthFindings findings) {
+    private static ComponentHealth combine(
+            ComponentId id, WorkloadHealth workloads, HealthFindings findings, ClusterSnapshot cluster) {
         List<Problem> problems = new ArrayList<>(workloads.problems());
         problems.addAll(findings.problems());
         if (problems.isEmpty() && workloads.workloads().isEmpty()) {
@@ -385,7 +396,7 @@ public final class ClusterHealthCheck {
         // A controller that does not run leaves stale status behind, so its own key figure cannot be trusted.
         boolean showPods = findings.keyFigure().isEmpty() || !workloads.isRunning();
         return ComponentHealth.of(
-                id, workloads.version(), showPods ? workloads.readyPods() : findings.keyFigure(), problems);
+                id, workloads.version(), showPods ? workloads.readyPods(cluster) : findings.keyFigure(), problems);
     }
 
     private Set<String> findNotReadyNodes(ClusterSnapshot cluster) {

@@ -82,12 +82,13 @@ public final class VerifyHealthStep implements Step {
         List<ComponentHealth> results =
                 new ClusterHealthCheck(planned, spec, releases, ports, context.now()).checkComponents(kubeconfig);
         // A run does not renew the certificates of an imported node, and they are still valid. Nor does it
-        // recreate pods whose DNS settings are outdated, or wait for the apex name.
+        // recreate pods whose DNS settings are outdated, or wait for the apex name or for outside names.
         Optional<Problem> cause = results.stream()
                 .flatMap(result -> result.problems().stream())
                 .filter(problem -> problem.code() != ProblemCode.K3S_CERTIFICATES_EXPIRING)
                 .filter(problem -> problem.code() != ProblemCode.APEX_NOT_ISSUED)
-                .filter(problem -> !"hijacked".equals(problem.args().get("code")))
+                .filter(problem ->
+                        !Set.of("hijacked", "outside").contains(problem.args().getOrDefault("code", "")))
                 .findFirst();
         long healthy = results.stream()
                 .filter(result -> result.state() == ComponentHealth.State.HEALTHY)

@@ -156,7 +156,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
     private ProbeResult probePods(LocalizableMessage members, ClusterSnapshot cluster, StepContext context)
             throws ProblemException, InterruptedException {
         WorkloadHealth coreDns = WorkloadHealth.check(List.of(K3sHealth.CORE_DNS), !spec.isAdopted(), cluster);
-        LocalizableMessage coreDnsPods = LocalizableMessage.join(": ", "CoreDNS", coreDns.readyPods());
+        LocalizableMessage coreDnsPods = LocalizableMessage.join(": ", "CoreDNS", coreDns.readyPods(cluster));
         if (!coreDns.problems().isEmpty()) {
             Problem problem = coreDns.problems().getFirst();
             return problem.code() == ProblemCode.WORKLOAD_STARTING

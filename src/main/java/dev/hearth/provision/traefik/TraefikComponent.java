@@ -28,7 +28,7 @@ import java.util.Optional;
 /** Traefik, the ingress controller, which serves HTTPS on the ingress IP. */
 public final class TraefikComponent implements Component {
     private static final int HTTPS_PORT = 443;
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     @Override
     public ComponentId id() {

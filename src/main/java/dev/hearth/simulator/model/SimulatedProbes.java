@@ -54,6 +54,9 @@ public final class SimulatedProbes implements KubernetesProbes {
             if (resolved && name.equals("kubernetes.default")) {
                 return new CommandResult(0, "10.43.0.1 STREAM kubernetes.default.svc.cluster.local\n", "");
             }
+            if (resolved && name.endsWith(".")) {
+                return new CommandResult(0, "192.0.2.1 STREAM " + name + "\n", "");
+            }
             return resolved && !cluster.wildcardSearchDomain().isEmpty() && !hasPodResolvConf(pod, client, cluster, now)
                     ? new CommandResult(
                             0, "192.168.5.201 STREAM " + name + "." + cluster.wildcardSearchDomain() + "\n", "")

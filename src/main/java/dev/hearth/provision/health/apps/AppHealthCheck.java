@@ -119,7 +119,7 @@ public final class AppHealthCheck {
     }
 
     private Finding checkWorkload(LiveObject workload) throws ProblemException, InterruptedException {
-        RolloutStatus rollout = workload.rollout();
+        RolloutStatus rollout = cluster.rolloutOf(workload);
         if (rollout.desired() == 0) {
             return new Finding(UserApp.State.STOPPED);
         }
@@ -127,10 +127,9 @@ public final class AppHealthCheck {
         if (complete && cluster.availableNodes().size() == cluster.nodes().size()) {
             return new Finding(UserApp.State.HEALTHY);
         }
-        // The pods of a failed server count as ready for almost a minute.
-        List<PodState> pods = WorkloadHealth.listPods(workload, cluster);
+        List<PodState> pods = cluster.podsOf(workload);
         List<PodState> failing = pods.stream()
-                .filter(pod -> !(pod.isReady() && cluster.isAvailable(pod.node())))
+                .filter(pod -> !cluster.isServing(pod))
                 .filter(pod -> rollout.ready() == 0 || !PendingReplicas.isWaitingForNode(pod.object()))
                 .toList();
         boolean down = failing.size() == pods.size();

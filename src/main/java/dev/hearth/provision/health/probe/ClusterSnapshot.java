@@ -3,6 +3,7 @@ package dev.hearth.provision.health.probe;
 
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
@@ -10,6 +11,7 @@ import dev.hearth.provision.cluster.NodeObjects;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -20,6 +22,7 @@ import java.util.Set;
  * @param nodeObjects the same nodes with all their fields
  * @param servers the API ports of the planned servers and of every other etcd member
  * @param workloads the Deployments, StatefulSets and DaemonSets of all namespaces
+ * @param pods the pods that are neither terminating nor finished; an evicted pod stays listed as Failed
  */
 public record ClusterSnapshot(
         KubernetesApi api,
@@ -27,6 +30,7 @@ public record ClusterSnapshot(
         List<LiveObject> nodeObjects,
         ServerPorts servers,
         List<LiveObject> workloads,
+        List<PodState> pods,
         Instant now) {
     public static ClusterSnapshot read(KubernetesApi api, ServerPorts planned, LocalNetwork network, Instant now)
             throws ProblemException, InterruptedException {
@@ -35,12 +39,19 @@ public record ClusterSnapshot(
         for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet")) {
             workloads.addAll(api.objects().list("apps/v1", kind, "", ""));
         }
+        List<PodState> pods = api.objects().list("v1", "Pod", "", "").stream()
+                .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
+                .filter(pod -> !Set.of("Failed", "Succeeded")
+                        .contains(pod.textOrEmpty("status", "phase")))
+                .map(PodState::new)
+                .toList();
         return new ClusterSnapshot(
                 api,
                 nodes,
                 api.objects().list("v1", "Node", "", ""),
                 planned.withOtherMembers(nodes, network),
                 workloads,
+                pods,
                 now);
     }
 
@@ -68,13 +79,41 @@ public record ClusterSnapshot(
         return availableNodes().stream().anyMatch(available -> available.name().equals(node));
     }
 
-    /** Lists the pods that are neither terminating nor finished. An evicted pod stays listed as Failed. */
-    List<PodState> listActivePods(String namespace, String labelSelector)
-            throws ProblemException, InterruptedException {
-        return api.objects().list("v1", "Pod", namespace, labelSelector).stream()
-                .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
-                .filter(pod -> !Set.of("Failed", "Succeeded").contains(pod.textOrEmpty("status", "phase")))
-                .map(PodState::new)
+    List<PodState> listPods(String namespace, Map<String, String> labels) {
+        return pods.stream()
+                .filter(pod -> pod.ref().namespace().equals(namespace)
+                        && pod.object()
+                                .stringMap("metadata", "labels")
+                                .entrySet()
+                                .containsAll(labels.entrySet()))
                 .toList();
+    }
+
+    public List<PodState> podsOf(LiveObject workload) {
+        Map<String, String> labels = workload.stringMap("spec", "selector", "matchLabels");
+        return labels.isEmpty() ? List.of() : listPods(workload.ref().namespace(), labels);
+    }
+
+    /** A pod stays Ready for about a minute after its node has failed or its Node was deleted. */
+    public boolean isServing(PodState pod) {
+        return pod.isReady() && !isOnLostNode(pod);
+    }
+
+    boolean isOnLostNode(PodState pod) {
+        return !pod.node().isEmpty() && !isAvailable(pod.node());
+    }
+
+    /**
+     * Returns a workload's rollout without the pods that are Ready on a lost node. A DaemonSet needs no pod on such a
+     * node, so its status is taken as it is.
+     */
+    public RolloutStatus rolloutOf(LiveObject workload) {
+        RolloutStatus reported = workload.rollout();
+        List<PodState> ready =
+                podsOf(workload).stream().filter(PodState::isReady).toList();
+        int serving = (int) ready.stream().filter(this::isServing).count();
+        return serving == ready.size() || workload.ref().kind().equals("DaemonSet")
+                ? reported
+                : new RolloutStatus(reported.desired(), reported.updated(), Math.min(reported.ready(), serving));
     }
 }

@@ -12,6 +12,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.support.Parallel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Tests what no object's status shows: that etcd accepts writes, and that pods can use the network and DNS. */
@@ -32,23 +33,20 @@ public final class ControlPlaneProbes {
     /** Runs the probes. Unavailable nodes are left out, because their outage is reported already. */
     public static ProbeFindings run(ClusterSnapshot cluster, ServerApis apis)
             throws ProblemException, InterruptedException {
-        return EtcdAlarmProbe.run(cluster.api(), cluster.now()).and(probePods(cluster, apis, false));
+        return EtcdAlarmProbe.run(cluster.api(), cluster.now()).and(probePods(cluster, apis, Optional.empty()));
     }
 
-    /**
-     * Also checks for hijacked external names. A run does not wait for that fault to clear, because running pods keep
-     * their DNS settings after a repair.
-     */
-    public static ProbeFindings runWithHijackCheck(ClusterSnapshot cluster, ServerApis apis)
+    /** Also checks outside names. A run does not wait for those, because it cannot correct them in running pods. */
+    public static ProbeFindings run(ClusterSnapshot cluster, ServerApis apis, OutsideDnsProbe outside)
             throws ProblemException, InterruptedException {
-        return EtcdAlarmProbe.run(cluster.api(), cluster.now()).and(probePods(cluster, apis, true));
+        return EtcdAlarmProbe.run(cluster.api(), cluster.now()).and(probePods(cluster, apis, Optional.of(outside)));
     }
 
-    private static ProbeFindings probePods(ClusterSnapshot cluster, ServerApis apis, boolean checkHijack)
+    private static ProbeFindings probePods(ClusterSnapshot cluster, ServerApis apis, Optional<OutsideDnsProbe> outside)
             throws ProblemException, InterruptedException {
         List<String> nodes =
                 cluster.availableNodes().stream().map(KubernetesNode::name).toList();
-        List<PodState> ready = cluster.listActivePods(K3sHealth.CORE_DNS.namespace(), "k8s-app=kube-dns").stream()
+        List<PodState> ready = cluster.listPods(K3sHealth.CORE_DNS.namespace(), Map.of("k8s-app", "kube-dns")).stream()
                 .filter(PodState::isReady)
                 .toList();
         List<PodState> coreDns =
@@ -58,7 +56,7 @@ public final class ControlPlaneProbes {
         }
         PodDnsProbe dnsProbe = PodDnsProbe.prepare(cluster);
         List<NodeCoverage> results = Parallel.map(
-                List.<Probe>of(() -> new PodNetworkProbe(cluster, apis).run(coreDns), () -> dnsProbe.run(checkHijack)),
+                List.<Probe>of(() -> new PodNetworkProbe(cluster, apis).run(coreDns), () -> dnsProbe.run(outside)),
                 Probe::run);
         NodeCoverage network = results.getFirst();
         NodeCoverage dns = results.getLast();

@@ -3,7 +3,6 @@ package dev.hearth.provision.health.probe;
 
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,7 @@ final class NodeCoverage {
     private final Set<String> passed = new TreeSet<>();
     private final Set<String> failed = new TreeSet<>();
     private final Map<String, String> skipReasons = new HashMap<>();
-    private final List<Problem> problems = new ArrayList<>();
+    private ProbeFindings recorded = ProbeFindings.NONE;
 
     NodeCoverage pass(String node) {
         passed.add(node);
@@ -31,7 +30,11 @@ final class NodeCoverage {
 
     void fail(List<String> nodes, Problem problem) {
         fail(nodes);
-        problems.add(problem);
+        add(ProbeFindings.failed(problem));
+    }
+
+    void add(ProbeFindings more) {
+        recorded = recorded.and(more);
     }
 
     /** Records a raw error message that explains why the node has no result. An empty one is ignored. */
@@ -55,7 +58,7 @@ final class NodeCoverage {
      * @param check names the check and takes a list of nodes
      */
     ProbeFindings summarize(MessageKey check, List<String> nodes) {
-        ProbeFindings findings = new ProbeFindings(problems, List.of(), List.of(), false);
+        ProbeFindings findings = recorded;
         List<String> working =
                 passed.stream().filter(node -> !failed.contains(node)).toList();
         if (!working.isEmpty()) {

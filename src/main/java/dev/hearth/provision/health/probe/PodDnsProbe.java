@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.health.probe;
 
-import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -28,27 +27,11 @@ public final class PodDnsProbe {
     private static final Pattern IMAGES_WITH_GETENT =
             Pattern.compile("(.*/)?(argocd|traefik|local-path-provisioner)[:@].*");
 
-    /**
-     * The name is relative, so it works with any cluster domain, and CoreDNS answers it without an upstream server. The
-     * options make glibc give up after 6 s. musl gives up after 5 s.
-     */
-    private static final List<String> LOOKUP =
-            List.of("env", "RES_OPTIONS=timeout:1 attempts:3", "getent", "ahostsv4", "kubernetes.default");
+    /** The name is relative, so it works with any cluster domain, and CoreDNS answers it without an upstream server. */
+    private static final String CLUSTER_NAME = "kubernetes.default";
 
-    /**
-     * This name does not exist (RFC 6761). Pods try their search domains first, so it resolves if one of those has a
-     * wildcard record, and then so does github.com.
-     */
-    private static final String MISSING_NAME = "hearth.invalid";
-
-    /** The lookup of that name reaches the upstream DNS server, which may be down. */
-    private static final Duration HIJACK_TIMEOUT = Duration.ofSeconds(3);
-
-    /** getent prints the IP address, the socket type and the name that the resolver found. */
-    private static final Pattern HIJACKED = Pattern.compile("(\\S+)\\s+STREAM\\s+(\\S+)");
-
-    private static final int KEY_NOT_FOUND = 2;
-    private static final Duration TIMEOUT = Duration.ofSeconds(9);
+    static final int KEY_NOT_FOUND = 2;
+    static final Duration TIMEOUT = Duration.ofSeconds(9);
 
     private final ClusterSnapshot cluster;
     private final List<PodState> clients;
@@ -61,18 +44,16 @@ public final class PodDnsProbe {
      */
     private record Lookup(PodState pod, Optional<CommandResult> result, String obstacle) {}
 
-    private record Hijack(PodState pod, String address, String name) {}
-
     private PodDnsProbe(ClusterSnapshot cluster, List<PodState> clients) {
         this.cluster = cluster;
         this.clients = clients;
     }
 
     /** Finds the pods that can run the lookup. */
-    public static PodDnsProbe prepare(ClusterSnapshot cluster) throws ProblemException, InterruptedException {
+    public static PodDnsProbe prepare(ClusterSnapshot cluster) {
         List<PodState> clients = new ArrayList<>();
         for (String namespace : NAMESPACES) {
-            cluster.listActivePods(namespace, "").stream()
+            cluster.listPods(namespace, Map.of()).stream()
                     .filter(PodDnsProbe::isSuitable)
                     .forEach(clients::add);
         }
@@ -105,17 +86,18 @@ public final class PodDnsProbe {
                 .filter(pod -> pod.isReady() && pod.node().equals(node))
                 .toList();
         return !pods.isEmpty()
-                && lookUp(pods).result().filter(CommandResult::isSuccess).isPresent();
+                && lookUpOnNode(pods).result().filter(CommandResult::isSuccess).isPresent();
     }
 
-    NodeCoverage run(boolean checkHijack) throws InterruptedException {
+    /** @param outside also runs, if present, on the pods whose lookup has succeeded */
+    NodeCoverage run(Optional<OutsideDnsProbe> outside) throws InterruptedException {
         Map<String, List<PodState>> byNode = clients.stream()
                 .filter(pod -> pod.isReady() && cluster.isAvailable(pod.node()))
                 .collect(Collectors.groupingBy(PodState::node, TreeMap::new, Collectors.toList()));
         NodeCoverage coverage = new NodeCoverage();
         List<PodState> failed = new ArrayList<>();
         List<PodState> working = new ArrayList<>();
-        for (Lookup lookup : Parallel.map(List.copyOf(byNode.values()), this::lookUp)) {
+        for (Lookup lookup : Parallel.map(List.copyOf(byNode.values()), this::lookUpOnNode)) {
             if (lookup.result().isEmpty()) {
                 coverage.skip(lookup.pod().node(), lookup.obstacle());
             } else if (lookup.result().get().isSuccess()) {
@@ -127,51 +109,29 @@ public final class PodDnsProbe {
         }
         if (!failed.isEmpty()) {
             List<String> nodes = failed.stream().map(PodState::node).toList();
-            ObjectRef pod = failed.getFirst().ref();
-            coverage.fail(
-                    nodes,
-                    Problem.warning(ProblemCode.POD_DNS_FAILED)
-                            .withArg("nodes", nodes)
-                            .withDetail("kubectl exec -n %s %s -- getent ahostsv4 kubernetes.default: exit code %d"
-                                    .formatted(pod.namespace(), pod.name(), KEY_NOT_FOUND)));
+            coverage.fail(nodes, failure(failed.getFirst(), CLUSTER_NAME).withArg("nodes", nodes));
         }
-        List<Hijack> hijacks = Parallel.map(checkHijack ? working : List.<PodState>of(), this::findHijack).stream()
-                .flatMap(Optional::stream)
-                .toList();
-        if (!hijacks.isEmpty()) {
-            List<String> nodes =
-                    hijacks.stream().map(hijack -> hijack.pod().node()).toList();
-            Hijack first = hijacks.getFirst();
-            coverage.fail(
-                    nodes,
-                    Problem.warning(ProblemCode.POD_DNS_FAILED)
-                            .withArg("nodes", nodes)
-                            .withArg("code", "hijacked")
-                            .withArg("address", first.address())
-                            .withArg("name", first.name())
-                            .withDetail("kubectl exec -n %s %s -- getent ahostsv4 %s"
-                                    .formatted(
-                                            first.pod().ref().namespace(),
-                                            first.pod().ref().name(),
-                                            MISSING_NAME)));
+        if (outside.isPresent()) {
+            coverage.add(outside.get().run(working, this));
         }
         return coverage;
     }
 
-    /** A resolver that answers the missing name itself, without a search domain, does not affect existing names. */
-    private Optional<Hijack> findHijack(PodState pod) throws InterruptedException {
-        try {
-            CommandResult result = cluster.api()
-                    .probes()
-                    .exec(pod.ref(), containerOf(pod), List.of("getent", "ahostsv4", MISSING_NAME), HIJACK_TIMEOUT);
-            return HIJACKED.matcher(result.stdout())
-                    .results()
-                    .findFirst()
-                    .filter(answer -> result.isSuccess() && !answer.group(2).equals(MISSING_NAME))
-                    .map(answer -> new Hijack(pod, answer.group(1), answer.group(2)));
-        } catch (ProblemException e) {
-            return Optional.empty();
-        }
+    static Problem failure(PodState pod, String name) {
+        return Problem.warning(ProblemCode.POD_DNS_FAILED, Map.of("nodes", pod.node()))
+                .withDetail("kubectl exec -n %s %s -- getent ahostsv4 %s"
+                        .formatted(pod.ref().namespace(), pod.ref().name(), name));
+    }
+
+    /** The options make glibc give up on a name after 3 s. musl gives up after 5 s. */
+    CommandResult lookUp(PodState pod, String name, Duration timeout) throws ProblemException, InterruptedException {
+        return cluster.api()
+                .probes()
+                .exec(
+                        pod.ref(),
+                        containerOf(pod),
+                        List.of("env", "RES_OPTIONS=timeout:1 attempts:3", "getent", "ahostsv4", name),
+                        timeout);
     }
 
     private static String containerOf(PodState pod) {
@@ -179,12 +139,12 @@ public final class PodDnsProbe {
     }
 
     /** Tries one node's pods until one can run the command. */
-    private Lookup lookUp(List<PodState> pods) throws InterruptedException {
+    private Lookup lookUpOnNode(List<PodState> pods) throws InterruptedException {
         String obstacle = "";
         for (PodState pod : pods) {
 
             try {
-                CommandResult result = cluster.api().probes().exec(pod.ref(), containerOf(pod), LOOKUP, TIMEOUT);
+                CommandResult result = lookUp(pod, CLUSTER_NAME, TIMEOUT);
                 if (result.isSuccess() || result.exitCode() == KEY_NOT_FOUND) {
                     return new Lookup(pod, Optional.of(result), "");
                 }

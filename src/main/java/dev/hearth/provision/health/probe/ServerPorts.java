@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
  * each server takes a second on a slow CPU.
  */
 public record ServerPorts(Map<String, LocalNetwork.TcpProbeResult.State> byName) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** TCP repeats a lost SYN after one second. */
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     public static ServerPorts probe(ClusterSpec spec, LocalNetwork network) throws InterruptedException {
         return new ServerPorts(

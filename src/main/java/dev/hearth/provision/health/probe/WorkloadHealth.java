@@ -37,7 +37,7 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
     private static final long MAX_STARTUP_RESTARTS = 1;
 
     /**
-     * Checks the selected workloads. Pods are read only for a workload that is not fully available.
+     * Checks the selected workloads.
      *
      * @param required whether a missing essential workload is a fault
      */
@@ -99,18 +99,18 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
         return problems.stream().noneMatch(Problem::isBlocking);
     }
 
-    public ClusterHealth.Workloads counts() {
+    public ClusterHealth.Workloads counts(ClusterSnapshot cluster) {
         List<String> notReady = workloads.stream()
-                .filter(workload -> !workload.rollout().isComplete())
+                .filter(workload -> !cluster.rolloutOf(workload).isComplete())
                 .map(workload -> workload.ref().name())
                 .sorted()
                 .toList();
         return new ClusterHealth.Workloads(workloads.size() - notReady.size(), notReady);
     }
 
-    public LocalizableMessage readyPods() {
+    public LocalizableMessage readyPods(ClusterSnapshot cluster) {
         List<RolloutStatus> rollouts =
-                workloads.stream().map(LiveObject::rollout).toList();
+                workloads.stream().map(cluster::rolloutOf).toList();
         // The sums would hide a workload without pods, as in "3/3 pods ready".
         for (LiveObject workload : workloads) {
             if (workload.rollout().desired() == 0) {
@@ -123,8 +123,7 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
     }
 
     /** Returns a warning for each redundant workload whose replicas all run on one of several available nodes. */
-    public List<Problem> findUnspread(List<WorkloadSelector> selectors, ClusterSnapshot cluster)
-            throws ProblemException, InterruptedException {
+    public List<Problem> findUnspread(List<WorkloadSelector> selectors, ClusterSnapshot cluster) {
         List<WorkloadSelector> redundant =
                 selectors.stream().filter(WorkloadSelector::spread).toList();
         List<Problem> warnings = new ArrayList<>();
@@ -135,7 +134,7 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
             if (eligibleNodes > 1
                     && matchesAny(redundant, workload)
                     && workload.rollout().isComplete()) {
-                List<PodState> pods = listPods(workload, cluster);
+                List<PodState> pods = cluster.podsOf(workload);
                 List<String> nodes =
                         pods.stream().map(PodState::node).distinct().toList();
                 if (pods.size() >= workload.rollout().desired()
@@ -151,11 +150,12 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
 
     private static Optional<Problem> diagnose(LiveObject workload, boolean essential, ClusterSnapshot cluster)
             throws ProblemException, InterruptedException {
-        RolloutStatus rollout = workload.rollout();
+        RolloutStatus rollout = cluster.rolloutOf(workload);
         if (rollout.isComplete() && workload.number("status", "unavailableReplicas") == 0) {
             return Optional.empty();
         }
-        if (PendingReplicas.explainShortfall(workload, cluster.api().objects())) {
+        if (rollout.equals(workload.rollout())
+                && PendingReplicas.explainShortfall(workload, cluster.api().objects())) {
             return Optional.empty();
         }
         boolean down = essential && rollout.ready() == 0;
@@ -166,8 +166,9 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
                     describe(scalable ? ProblemCode.WORKLOAD_SCALED_TO_ZERO : ProblemCode.WORKLOAD_NOT_READY, workload)
                             .withSeverity(severity));
         }
-        List<PodState> pods = listPods(workload, cluster);
-        List<PodState> unready = pods.stream().filter(pod -> !pod.isReady()).toList();
+        List<PodState> pods = cluster.podsOf(workload);
+        List<PodState> unready =
+                pods.stream().filter(pod -> !cluster.isServing(pod)).toList();
         boolean starting = !unready.isEmpty() && unready.stream().allMatch(pod -> isStarting(pod, cluster));
         // A node's first sandboxes fail until flannel has written its subnet file.
         Optional<Problem> failure = PodFailure.of(workload, cluster.api().objects())
@@ -187,12 +188,15 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
     }
 
     public static Problem notReady(LiveObject workload, List<PodState> unready, ClusterSnapshot cluster) {
-        Problem problem = describe(ProblemCode.WORKLOAD_NOT_READY, workload);
+        Problem problem = describe(ProblemCode.WORKLOAD_NOT_READY, workload)
+                .withArg("ready", String.valueOf(cluster.rolloutOf(workload).ready()));
         Optional<String> lostNode = unready.stream()
-                .flatMap(pod -> findLostNode(pod, cluster).stream())
+                .filter(cluster::isOnLostNode)
+                .map(PodState::node)
                 .findFirst();
         if (lostNode.isPresent()) {
-            return problem.withArg("code", "node").withArg("node", lostNode.get());
+            return problem.withArg("code", cluster.findNode(lostNode.get()).isPresent() ? "node" : "node-deleted")
+                    .withArg("node", lostNode.get());
         }
         return problem.withDetail(workload.condition("ReplicaFailure")
                 .map(LiveObject.Condition::toString)
@@ -209,21 +213,10 @@ public record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems,
                 .withArg("desired", workload.rollout().desired());
     }
 
-    public static List<PodState> listPods(LiveObject workload, ClusterSnapshot cluster)
-            throws ProblemException, InterruptedException {
-        return workload.selector().isEmpty()
-                ? List.of()
-                : cluster.listActivePods(workload.ref().namespace(), workload.selector());
-    }
-
     public static boolean isStarting(PodState pod, ClusterSnapshot cluster) {
         return isNew(pod.object(), cluster.now())
                 && pod.restarts() <= MAX_STARTUP_RESTARTS
-                && findLostNode(pod, cluster).isEmpty();
-    }
-
-    private static Optional<String> findLostNode(PodState pod, ClusterSnapshot cluster) {
-        return Optional.of(pod.node()).filter(name -> cluster.findNode(name).isPresent() && !cluster.isAvailable(name));
+                && !cluster.isOnLostNode(pod);
     }
 
     /** The age can be negative, because the cluster's clock may be ahead of this computer's. */

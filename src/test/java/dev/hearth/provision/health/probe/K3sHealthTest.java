@@ -9,6 +9,11 @@ import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.AcmeServers;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.release.DeprecatedApi;
 import dev.hearth.port.CommandResult;
@@ -40,6 +45,41 @@ class K3sHealthTest {
     private final List<KubernetesNode> nodes =
             new ArrayList<>(List.of(server(1, Map.of()), server(2, Map.of()), server(3, Map.of())));
     private final ScriptedProbes probes = new ScriptedProbes();
+    private List<String> neededNames = List.of();
+    private Optional<Ipv4> resolvedHere = Optional.of(Ipv4.of("192.0.2.1"));
+
+    @Test
+    void reportsNeededOutsideNameOnlyIfThisComputerResolvesIt() throws Exception {
+        probes.upstreamDown = true;
+        assertEquals(List.of(), check(3).problems(), "a cluster that needs no outside name");
+
+        neededNames = List.of("git.example.com");
+        assertEquals(
+                List.of("pod-dns-failed {code=outside, name=git.example.com, nodes=node1}"),
+                summarize(check(3).problems()));
+
+        resolvedHere = Optional.empty();
+        assertEquals(List.of(), check(3).problems());
+        assertEquals(
+                List.of("pod DNS for git.example.com: neither pods nor this computer can resolve the name"),
+                notChecked(check(3)));
+
+        probes.upstreamDown = false;
+        assertEquals(List.of(), notChecked(check(3)));
+    }
+
+    @Test
+    void needsNamesOfGitHostAndAcmeServerButNoIpAddress() {
+        CertificateSource acme = new CertificateSource.Acme(null, null, AcmeServers.LETS_ENCRYPT);
+        assertEquals(
+                List.of("github.com", "acme-v02.api.letsencrypt.org"), namesFor(acme, "git@github.com:ann/home.git"));
+        assertEquals(List.of(), namesFor(new CertificateSource.PrivateCa(), "ssh://git@192.168.5.2:2222/home.git"));
+    }
+
+    private static List<String> namesFor(CertificateSource certificates, String gitUrl) {
+        return OutsideDnsProbe.neededNames(new PlatformSpec(
+                "home.arpa", certificates, new GitTarget.Ssh(gitUrl, "main", null), null, List.of(), false));
+    }
 
     @Test
     void namesNodesWhosePodsCannotResolveNames() throws Exception {
@@ -159,9 +199,11 @@ class K3sHealthTest {
                         : objects.stream()
                                 .filter(object -> object.ref().kind().equals(args[1])
                                         && object.ref().namespace().equals(args[2]))
-                                .filter(object -> args[3].equals("")
-                                        || object.ref().name().equals("coredns"))
                                 .toList());
+        LocalNetwork network = (LocalNetwork) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {LocalNetwork.class},
+                (proxy, method, args) -> resolvedHere);
         KubernetesApi api = (KubernetesApi) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {KubernetesApi.class},
@@ -174,12 +216,16 @@ class K3sHealthTest {
                         .toList(),
                 new ServerPorts(ports),
                 List.of(),
+                objects.stream()
+                        .filter(object -> object.ref().kind().equals("Pod"))
+                        .map(PodState::new)
+                        .toList(),
                 NOW);
         return K3sHealth.check(
                 ClusterSpecs.servers(plannedServers),
                 cluster,
                 new WorkloadHealth(List.of(), List.of(), ""),
-                ControlPlaneProbes.run(cluster, server -> api),
+                ControlPlaneProbes.run(cluster, server -> api, new OutsideDnsProbe(neededNames, network)),
                 Optional.empty());
     }
 
@@ -211,14 +257,19 @@ class K3sHealthTest {
         return new LiveObject(
                 new ObjectRef("v1", "Pod", namespace, name),
                 Map.of(
-                        "spec", Map.of("nodeName", node, "containers", List.of(container)),
-                        "status", Map.of("conditions", List.of(Map.of("type", "Ready", "status", "True")))));
+                        "metadata",
+                        Map.of("labels", Map.of("k8s-app", name.equals("coredns") ? "kube-dns" : name)),
+                        "spec",
+                        Map.of("nodeName", node, "containers", List.of(container)),
+                        "status",
+                        Map.of("conditions", List.of(Map.of("type", "Ready", "status", "True")))));
     }
 
     private static final class ScriptedProbes implements KubernetesProbes {
         final Map<String, Integer> exitCodes = new HashMap<>();
         Optional<String> connectFailure = Optional.empty();
         int writes;
+        boolean upstreamDown;
 
         @Override
         public Optional<String> findConnectFailure(ObjectRef pod, int port, String path, Duration timeout) {
@@ -227,6 +278,9 @@ class K3sHealthTest {
 
         @Override
         public CommandResult exec(ObjectRef pod, String container, List<String> command, Duration timeout) {
+            if (upstreamDown && !command.getLast().equals("kubernetes.default")) {
+                return new CommandResult(2, "", "");
+            }
             return new CommandResult(exitCodes.getOrDefault(pod.name(), 0), "", "");
         }
 
