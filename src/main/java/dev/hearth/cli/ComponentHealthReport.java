@@ -3,10 +3,12 @@ package dev.hearth.cli;
 
 import dev.hearth.domain.cluster.ClusterCondition;
 import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeHealth;
 import dev.hearth.domain.cluster.UserApp;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
@@ -20,8 +22,31 @@ import java.util.stream.Stream;
 
 /** Formats the health of the components, nodes and apps for {@code hearth status}. */
 record ComponentHealthReport(ClusterHealth health, Texts texts) {
+    /** Returns the report. In an outage it omits the tables, which would only repeat the cause for each server. */
+    List<String> summary(ClusterSpec spec) {
+        List<String> lines = new ArrayList<>(conditionLines());
+        if (isOutage("off")) {
+            return lines;
+        }
+        lines.addAll(HealthText.describeAvailability(health, spec, texts));
+        lines.add("");
+        if (!isOutage("quorum")) {
+            lines.addAll(lines());
+            lines.add("");
+        }
+        return lines;
+    }
+
+    private boolean isOutage(String variant) {
+        return health.condition()
+                .map(ClusterCondition::problem)
+                .filter(cause -> cause.code() == ProblemCode.CONTROL_PLANE_DOWN
+                        && variant.equals(cause.args().get("code")))
+                .isPresent();
+    }
+
     /** Returns the root cause with its fix and an empty line, or nothing if the platform has no fault. */
-    List<String> conditionLines() {
+    private List<String> conditionLines() {
         return health.condition()
                 .map(condition -> ProblemText.of(condition.problem(), texts))
                 .map(text -> List.of(text.title() + ".", "    " + text.fix(), ""))
@@ -29,7 +54,7 @@ record ComponentHealthReport(ClusterHealth health, Texts texts) {
     }
 
     /** Returns the tables, then each problem and warning with its fix, then what was not checked. */
-    List<String> lines() {
+    private List<String> lines() {
         List<ComponentHealth> components = health.components();
         List<String> lines = table(
                 "",
@@ -141,9 +166,7 @@ record ComponentHealthReport(ClusterHealth health, Texts texts) {
                 .filter(node -> node.state() == NodeHealth.State.OFFLINE)
                 .map(NodeHealth::name)
                 .collect(Collectors.joining(","));
-        if (condition
-                .filter(found -> found.isOutage() && found.action() == ClusterCondition.Action.NONE)
-                .isPresent()) {
+        if (isOutage("off")) {
             return Optional.empty();
         }
         return condition

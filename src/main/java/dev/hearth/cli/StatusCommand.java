@@ -6,7 +6,6 @@ import dev.hearth.application.CheckHealth;
 import dev.hearth.application.ProvideClusterAccess;
 import dev.hearth.application.UpgradeCluster;
 import dev.hearth.application.run.PreparedPlan;
-import dev.hearth.domain.cluster.ClusterCondition;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
@@ -48,14 +47,7 @@ final class StatusCommand extends Subcommand {
         ClusterHealth health = steps ? checkHealth.check(spec) : checkHealth.checkStrictly(spec);
         ComponentHealthReport components = new ComponentHealthReport(health, terminal.texts());
         if (!terminal.isJson()) {
-            components.conditionLines().forEach(terminal::printLine);
-        }
-        if (!terminal.isJson()
-                && health.condition().filter(ClusterCondition::isOutage).isEmpty()) {
-            HealthText.describeAvailability(health, spec, terminal.texts()).forEach(terminal::printLine);
-            terminal.printLine("");
-            components.lines().forEach(terminal::printLine);
-            terminal.printLine("");
+            components.summary(spec).forEach(terminal::printLine);
         }
 
         // Print the health first, because probing every step for drift takes longer. An offline node does not make the

@@ -120,6 +120,7 @@ class AdoptCommandIT extends AbstractCommandTest {
         adapters.homelab().setPower("node1", false);
         assertEquals(ExitCodes.CHANGES, run("status", importedPlan), this::output);
         assertTrue(out.toString().contains("API server unreachable at 192.168.5.11, the IP of node1"), this::output);
+        assertFalse(out.toString().contains("snapshot restore"), this::output);
     }
 
     /**

@@ -145,19 +145,13 @@ class ComponentHealthIT extends AbstractCommandTest {
         adapters.homelab().world().cluster().setEtcdFull(false);
 
         adapters.homelab().setPower("node3", false);
-        // Kubernetes still reports the pods on node3 as ready.
-        Map<String, String> withoutNode3 = Map.of(
-                "k3s",
-                "degraded node-unavailable workload-not-ready",
-                "cert-manager",
-                "degraded workload-not-ready",
-                "traefik",
-                "degraded workload-not-ready");
+        Map<String, String> withoutNode3 = Map.of("k3s", "degraded node-unavailable");
         assertStatus(
                 ExitCodes.DEGRADED,
                 withoutNode3,
                 "Server node3 is unreachable",
                 "2/3 nodes available",
+                "Deployment coredns has a pod on node3, which is unavailable",
                 "node3 is offline.",
                 "Next: power node3 on.");
         adapters.homelab().clock().sleep(Duration.ofMinutes(1));
@@ -264,10 +258,15 @@ class ComponentHealthIT extends AbstractCommandTest {
         Map<String, String> reported = new TreeMap<>();
         for (JsonNode component : reportedComponents()) {
             List<String> words = new ArrayList<>(List.of(component.path("state").asText()));
+            // The simulator decides which pods are on an offline node, so those problems are left out.
             component
                     .path("problems")
+                    .valueStream()
+                    .filter(problem -> !problem.at("/args/code").asText().equals("node"))
                     .forEach(problem -> words.add(problem.path("code").asText()));
-            if (!words.equals(List.of("healthy"))) {
+            boolean onlyOfflinePods =
+                    words.size() == 1 && !component.path("problems").isEmpty();
+            if (!words.equals(List.of("healthy")) && !onlyOfflinePods) {
                 reported.put(component.path("id").asText(), String.join(" ", words));
             }
         }

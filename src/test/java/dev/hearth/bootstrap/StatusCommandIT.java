@@ -43,7 +43,7 @@ class StatusCommandIT extends AbstractCommandTest {
         adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan), this::output);
         assertEquals("", err.toString());
-        assertTrue(out.toString().startsWith("etcd has lost quorum: node2, node3 are offline."), this::output);
+        assertTrue(out.toString().contains("Offline or unreachable: node2, node3."), this::output);
         adapters.homelab().setPower("node1", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);
         assertTrue(

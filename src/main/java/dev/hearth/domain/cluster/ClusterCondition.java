@@ -41,12 +41,6 @@ public record ClusterCondition(Problem problem, Action action, String node) {
                 .map(cause -> describe(cause, health));
     }
 
-    /** Returns whether so many servers are offline that this explains everything else that a check can see. */
-    public boolean isOutage() {
-        return problem.code() == ProblemCode.CONTROL_PLANE_DOWN
-                && List.of("off", "quorum").contains(problem.args().getOrDefault("code", ""));
-    }
-
     private static int rank(Problem problem) {
         int index = ROOT_CAUSES.indexOf(problem.code());
         return index >= 0 ? index : ROOT_CAUSES.size() + (problem.isBlocking() ? 0 : 1);

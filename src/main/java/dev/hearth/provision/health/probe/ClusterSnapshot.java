@@ -41,8 +41,7 @@ public record ClusterSnapshot(
         }
         List<PodState> pods = api.objects().list("v1", "Pod", "", "").stream()
                 .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
-                .filter(pod -> !Set.of("Failed", "Succeeded")
-                        .contains(pod.textOrEmpty("status", "phase")))
+                .filter(pod -> !Set.of("Failed", "Succeeded").contains(pod.textOrEmpty("status", "phase")))
                 .map(PodState::new)
                 .toList();
         return new ClusterSnapshot(

@@ -3,6 +3,7 @@ package dev.hearth.provision.health.probe;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
@@ -122,7 +123,12 @@ public final class K3sHealth {
             Problem offline = down.withArg("nodes", servers.silent());
             return powered.isEmpty()
                     ? offline.withArg("code", "off")
-                    : offline.withArg("code", "quorum")
+                    : offline.withArg(
+                                    "code",
+                                    OperationPreconditions.checkClusterWideChange(spec)
+                                                    .isEmpty()
+                                            ? "quorum"
+                                            : "quorum-imported")
                             .withArg("node", powered.getFirst())
                             .withArg("silent", servers.silent().size());
         }
