@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class KubernetesYaml {
     private static final String DOCUMENT_START = "---\n";
     private static final Pattern AMBIGUOUS_KEY =
-            Pattern.compile("(?i)^( *(?:- )*)(yes|no|on|off|true|false|null|[-+.]?\\d[\\w.+-]*):(?=\\s)");
+            Pattern.compile("(?i)^( *+(?:- )*)(yes|no|on|off|true|false|null|[-+.]?\\d[\\w.+-]*):(?=\\s)");
     private static final Pattern BLOCK_SCALAR_START = Pattern.compile("( *(?:- )*)(.*: )?[|>][-+\\d]*\n");
 
     private KubernetesYaml() {}
@@ -56,14 +56,18 @@ public final class KubernetesYaml {
         StringBuilder quoted = new StringBuilder(yaml.length());
         int blockIndent = Integer.MAX_VALUE;
         boolean continued = false;
-        for (String line : yaml.split("(?<=\n)", -1)) {
+        for (int start = 0, end; start < yaml.length(); start = end) {
+            int newline = yaml.indexOf('\n', start);
+            end = newline < 0 ? yaml.length() : newline + 1;
+            String line = yaml.substring(start, end);
             int indent = line.length() - line.stripLeading().length();
             if (continued || indent >= blockIndent || line.isBlank()) {
                 quoted.append(line);
             } else {
                 quoted.append(AMBIGUOUS_KEY.matcher(line).replaceFirst("$1\"$2\":"));
                 Matcher block = BLOCK_SCALAR_START.matcher(line);
-                blockIndent = block.matches() ? block.end(1) + (block.group(2) == null ? 0 : 1) : Integer.MAX_VALUE;
+                boolean startsBlock = (line.contains("|") || line.contains(">")) && block.matches();
+                blockIndent = startsBlock ? block.end(1) + (block.group(2) == null ? 0 : 1) : Integer.MAX_VALUE;
             }
             continued = line.endsWith("\\\n");
         }

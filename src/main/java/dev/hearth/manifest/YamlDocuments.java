@@ -69,8 +69,11 @@ public final class YamlDocuments {
     private static Object copyValue(Object value) {
         return switch (value) {
             case Map<?, ?> map -> deepCopy(map);
-            case List<?> list ->
-                new ArrayList<>(list.stream().map(YamlDocuments::copyValue).toList());
+            case List<?> list -> {
+                List<Object> copy = new ArrayList<>(list);
+                copy.replaceAll(YamlDocuments::copyValue);
+                yield copy;
+            }
             case null, default -> value;
         };
     }

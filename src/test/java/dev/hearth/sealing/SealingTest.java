@@ -131,7 +131,7 @@ class SealingTest {
     @Test
     void usesGeneralizedTimeAfter2049() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
+        generator.initialize(SealingKey.SIMULATION_BITS);
         KeyPair keys = generator.generateKeyPair();
         Instant until = Instant.parse("2051-06-07T08:09:10Z");
         byte[] der = SelfSignedCertificate.create(keys, "hearth", Instant.parse("2049-12-31T23:59:59Z"), until);
@@ -179,7 +179,7 @@ class SealingTest {
     @Test
     void parserAgreesWithJdk() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
+        generator.initialize(SealingKey.SIMULATION_BITS);
         for (String end : List.of("2027-03-01T00:00:00Z", "2049-12-31T23:59:59Z", "2051-06-07T08:09:10Z")) {
             byte[] der = SelfSignedCertificate.create(
                     generator.generateKeyPair(), "hearth", Instant.parse("1999-12-31T23:59:59Z"), Instant.parse(end));

@@ -58,7 +58,8 @@ public final class PastedText {
     }
 
     private static boolean isQuotePair(char first, char last) {
-        return QUOTE_FAMILIES.stream().anyMatch(quotes -> quotes.indexOf(first) >= 0 && quotes.indexOf(last) >= 0);
+        return !Character.isLetterOrDigit(first)
+                && QUOTE_FAMILIES.stream().anyMatch(quotes -> quotes.indexOf(first) >= 0 && quotes.indexOf(last) >= 0);
     }
 
     private static boolean isPadding(char character) {

@@ -108,7 +108,7 @@ final class SimulatedCertManager {
     }
 
     private Instant signedAt(LiveObject certificate, Instant now) {
-        return cluster.age(tlsSecret(certificate, now).ref(), now)
+        return cluster.age(secretRef(certificate), now)
                 .map(now::minus)
                 .orElse(now)
                 .truncatedTo(ChronoUnit.SECONDS);
@@ -126,11 +126,13 @@ final class SimulatedCertManager {
     }
 
     private void issue(LiveObject certificate, Instant now) {
+        if (isSigned(certificate) && !isRenewalDue(certificate, now)) {
+            return;
+        }
         Optional<LiveObject> issuer = listByKind("ClusterIssuer", now).stream()
                 .filter(each -> each.ref().name().equals(issuerName(certificate)))
                 .findFirst();
-        if ((isSigned(certificate) && !isRenewalDue(certificate, now))
-                || issuer.filter(each -> isRegistered(each, now)).isEmpty()) {
+        if (issuer.filter(each -> isRegistered(each, now)).isEmpty()) {
             return;
         }
         Duration elapsed = Duration.between(issuanceStarts.computeIfAbsent(certificate.uid(), uid -> now), now);
@@ -189,8 +191,7 @@ final class SimulatedCertManager {
     }
 
     private boolean isSigned(LiveObject certificate) {
-        KubernetesManifest secret =
-                cluster.objects().get(tlsSecret(certificate, Instant.EPOCH).ref());
+        KubernetesManifest secret = cluster.objects().get(secretRef(certificate));
         if (secret == null) {
             return false;
         }
@@ -206,6 +207,14 @@ final class SimulatedCertManager {
 
     private static String issuerName(LiveObject certificate) {
         return certificate.text("spec", "issuerRef", "name").orElse("");
+    }
+
+    private static ObjectRef secretRef(LiveObject certificate) {
+        return new ObjectRef(
+                "v1",
+                "Secret",
+                certificate.ref().namespace(),
+                certificate.text("spec", "secretName").orElse(""));
     }
 
     private static KubernetesManifest tlsSecret(LiveObject certificate, Instant now) {

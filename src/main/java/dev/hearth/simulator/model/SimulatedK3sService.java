@@ -16,7 +16,9 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -56,6 +58,7 @@ public final class SimulatedK3sService {
     private final SimulatedNode node;
     private final SimulatedWorld world;
     private final Deque<String> journal = new ArrayDeque<>();
+    private final Map<String, Optional<K3sConfig>> parsedConfigs = new HashMap<>();
     private String unit = "";
     private Phase phase = Phase.STOPPED;
     private Instant since = Instant.MIN;
@@ -261,7 +264,7 @@ public final class SimulatedK3sService {
     }
 
     Optional<K3sConfig> config() {
-        return node.file(K3sPaths.CONFIG).flatMap(file -> K3sConfig.parse(file.text()));
+        return node.file(K3sPaths.CONFIG).flatMap(file -> parsedConfigs.computeIfAbsent(file.text(), K3sConfig::parse));
     }
 
     void tick(Instant now) {

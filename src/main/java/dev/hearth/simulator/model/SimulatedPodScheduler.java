@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class SimulatedPodScheduler {
     private static final String NAMESPACE = "kube-system";
+    private static final Set<String> WORKLOAD_KINDS = Set.of("Deployment", "StatefulSet");
     private static final int BUILT_IN_PODS = 3;
     private static final Pattern REPLICAS = Pattern.compile("(?m)^  replicas: (\\d+)$");
     private static final Duration READY_TIME = Duration.ofSeconds(4);
@@ -61,14 +62,8 @@ final class SimulatedPodScheduler {
         placements
                 .values()
                 .removeIf(placement -> cluster.findMember(placement.node()).isEmpty());
-        List<String> nodes = cluster.nodes(now).stream()
-                .filter(KubernetesNode::isReady)
-                .map(KubernetesNode::name)
-                .filter(cluster.nodeObjects()::isSchedulable)
-                .toList();
         List<Replica> replicas = cluster.objects().values().stream()
-                .filter(manifest -> Set.of("Deployment", "StatefulSet")
-                        .contains(manifest.ref().kind()))
+                .filter(manifest -> WORKLOAD_KINDS.contains(manifest.ref().kind()))
                 .flatMap(manifest ->
                         IntStream.range(0, podCount(manifest)).mapToObj(index -> new Replica(manifest.ref(), index)))
                 .toList();
@@ -76,12 +71,17 @@ final class SimulatedPodScheduler {
         pending.clear();
         for (Replica replica : replicas) {
             if (!placements.containsKey(replica)) {
-                schedule(replica, nodes, now);
+                schedule(replica, now);
             }
         }
     }
 
-    private void schedule(Replica replica, List<String> nodes, Instant now) {
+    private void schedule(Replica replica, Instant now) {
+        List<String> nodes = cluster.nodes(now).stream()
+                .filter(KubernetesNode::isReady)
+                .map(KubernetesNode::name)
+                .filter(cluster.nodeObjects()::isSchedulable)
+                .toList();
         Optional<String> required = volumes.findRequiredNode(replica.workload());
         if (required.isPresent() && !nodes.contains(required.get())) {
             pending.add(replica);

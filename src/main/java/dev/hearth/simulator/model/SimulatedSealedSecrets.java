@@ -39,8 +39,8 @@ final class SimulatedSealedSecrets {
         }
         for (KubernetesManifest sealed : List.copyOf(cluster.objects().values())) {
             // The controller watches the Secrets that it owns and recreates deleted ones.
-            boolean done = isUnsealed(sealed.ref()) && cluster.objects().containsKey(secretRef(sealed.ref()));
-            if (sealed.ref().kind().equals("SealedSecret") && !done) {
+            if (sealed.ref().kind().equals("SealedSecret")
+                    && !(isUnsealed(sealed.ref()) && cluster.objects().containsKey(secretRef(sealed.ref())))) {
                 unseal(sealed, controllerStart.get()).ifPresent(secret -> {
                     cluster.objectStore().delete(secret.ref());
                     cluster.objectStore().forceApply(secret, "controller", now);
