@@ -497,17 +497,6 @@
               <commandlineArgs>${format.args} -classpath %classpath src/build/Format.java apply</commandlineArgs>
             </configuration>
           </execution>
-          <execution>
-            <id>check-format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <includePluginDependencies>true</includePluginDependencies>
-              <commandlineArgs>${format.args} -classpath %classpath src/build/Format.java check</commandlineArgs>
-            </configuration>
-          </execution>
         </executions>
         <dependencies>
           <dependency>
@@ -570,12 +559,29 @@
         </plugins>
       </build>
     </profile>
-    <!-- Error Prone on all code and NullAway on the main code, with warnings as errors: mvn clean verify -Pstrict.
-         This is a profile because the checks triple the compile time. -->
+    <!-- The format check, Error Prone on all code and NullAway on the main code, with warnings as errors:
+         mvn clean verify -Pstrict. This is a profile because the checks take several times as long as compiling. -->
     <profile>
       <id>strict</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>check-format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <commandlineArgs>${format.args} -classpath %classpath src/build/Format.java check</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>

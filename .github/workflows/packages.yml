@@ -84,7 +84,7 @@ jobs:
           mvn -B -ntp verify
       - name: Run the platform tests
         if: runner.os != 'Linux'
-        run: mvn -B -ntp verify -Pplatform -Dexec.skip
+        run: mvn -B -ntp verify -Pplatform
 
       - name: Use the pinned checksums
         uses: actions/download-artifact@v8

@@ -41,6 +41,5 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      # The format check is skipped, because the Linux job runs it.
-      - run: mvn -B -ntp verify -Pplatform -Dexec.skip
+      - run: mvn -B -ntp verify -Pplatform
         shell: bash
