@@ -13,6 +13,7 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.UserApp;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
@@ -141,6 +142,17 @@ class AppCareIT extends AbstractCommandTest {
         assertTrue(out.toString().startsWith("The cluster is powered off or unreachable."), this::output);
         assertEquals(3, out.toString().lines().filter(line -> !line.isBlank()).count(), this::output);
         assertFalse(status(ExitCodes.BROKEN).has("apps"));
+    }
+
+    @Test
+    void listsLocalVolumeThatBelongsToNoWorkload() throws Exception {
+        buildWithNotes();
+        api().objects().delete(new ObjectRef("apps/v1", "Deployment", "notes", "notes"));
+        adapters.homelab().clock().sleep(Duration.ofMinutes(1));
+
+        assertEquals("stopped", status(ExitCodes.OK).at("/apps/0/state").asText());
+        run("uninstall", plan, "--dry-run");
+        assertPrintedFirst("data: volume notes/data on node2");
     }
 
     @Test

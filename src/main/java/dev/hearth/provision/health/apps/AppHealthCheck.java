@@ -3,6 +3,7 @@ package dev.hearth.provision.health.apps;
 
 import dev.hearth.domain.cluster.UserApp;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -54,20 +55,21 @@ public final class AppHealthCheck {
     }
 
     /**
-     * Returns the apps by name.
+     * Returns the apps by name, and then the local volumes that belong to none.
      *
      * @param platform all known components, whose objects are not apps
      */
     public static List<UserApp> run(List<Component> platform, ClusterSnapshot cluster)
             throws ProblemException, InterruptedException {
         AppInventory inventory = AppInventory.read(platform, cluster);
-        if (inventory.apps().isEmpty()) {
-            return List.of();
-        }
+
         KubernetesObjects objects = cluster.api().objects();
         AppHealthCheck check = new AppHealthCheck(cluster, VolumeObject.list(objects));
-        List<LiveObject> routes = new ArrayList<>(objects.list("networking.k8s.io/v1", "Ingress", "", ""));
-        routes.addAll(objects.list("traefik.io/v1alpha1", "IngressRoute", "", ""));
+        List<LiveObject> routes = new ArrayList<>();
+        if (!inventory.apps().isEmpty()) {
+            routes.addAll(objects.list("networking.k8s.io/v1", "Ingress", "", ""));
+            routes.addAll(objects.list("traefik.io/v1alpha1", "IngressRoute", "", ""));
+        }
         List<UserApp> apps = new ArrayList<>();
         for (AppInventory.App app : inventory.apps()) {
             Finding worst = check.check(app);
@@ -79,7 +81,42 @@ public final class AppHealthCheck {
                     inventory.findHost(app, routes).map(host -> "https://" + host + "/"),
                     inventory.findVolumes(app, check.volumes)));
         }
+        for (VolumeObject volume : check.volumes) {
+            if (volume.node().isPresent()
+                    && volume.claim().isPresent()
+                    && inventory.apps().stream()
+                            .allMatch(app -> inventory.findVolumes(app, List.of(volume)).stream()
+                                    .noneMatch(found -> found.storage() == UserApp.Storage.NODE))) {
+                apps.add(check.checkOwnerless(volume));
+            }
+        }
         return apps;
+    }
+
+    /**
+     * Lists a local volume that no app accounts for, such as a database operator's, as an app named after its claim.
+     */
+    private UserApp checkOwnerless(VolumeObject volume) throws ProblemException, InterruptedException {
+        List<PodState> pods = cluster.pods().stream()
+                .filter(pod -> volume.isUsedBy(pod.object()))
+                .toList();
+        Finding finding = new Finding(pods.isEmpty() ? UserApp.State.STOPPED : UserApp.State.HEALTHY);
+        for (PodState pod : pods) {
+            if (!cluster.isServing(pod)) {
+                finding = VolumeFailures.find(pod, volumes, cluster)
+                        .map(cause -> Finding.fault(true, cause))
+                        .orElse(new Finding(UserApp.State.UNKNOWN));
+            }
+        }
+        ObjectRef claim = volume.claim().orElseThrow();
+        return new UserApp(
+                claim.name(),
+                claim.namespace(),
+                finding.state(),
+                finding.cause(),
+                Optional.empty(),
+                List.of(new UserApp.Volume(
+                        claim.name(), UserApp.Storage.NODE, volume.node().orElseThrow())));
     }
 
     private Finding check(AppInventory.App app) throws ProblemException, InterruptedException {

@@ -53,7 +53,8 @@ final class VolumeLossInput {
     private String describe(LocalVolume volume) {
         List<String> apps = context.cluster().knownVolumes().stream()
                 .flatMap(known -> known.entries().stream())
-                .filter(entry -> entry.claim().equals(volume.claim()))
+                .filter(entry ->
+                        entry.claim().equals(volume.claim()) && !entry.claim().endsWith("/" + entry.app()))
                 .map(VolumeInventory.Entry::app)
                 .toList();
         List<String> users = apps.isEmpty() ? volume.pods() : apps;
