@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Timeout;
 class K3sSettingsIT extends AbstractCommandTest {
     @Test
     void buildsWithUserSettingsAndFollowsLaterChanges() throws Exception {
+        simulated(1)
+                .write(
+                        K3sPaths.CONFIG_DROP_IN_DIR + "/own.yaml",
+                        new SimulatedNode.FileContent(Secret.of("etcd-expose-metrics: true\n"), "0600"));
         writePlan(
                 3,
                 Map.of(
@@ -68,6 +72,7 @@ class K3sSettingsIT extends AbstractCommandTest {
         assertEquals(
                 "--disable=metrics-server --kubelet-arg=max-pods=200 --tls-san=k8s.example.net",
                 imported.text("k3s.options"));
+        assertEquals("", imported.text("nodes[0].k3s.options"));
         assertEquals(ExitCodes.OK, run("plan", plan + ".imported"), this::output);
 
         changePlan(Map.of("nodes[1].k3s.labels", "disk=nvme", "nodes[1].k3s.taints", "slow:PreferNoSchedule"));

@@ -11,6 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sFlags;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeFacts;
@@ -21,11 +22,13 @@ import dev.hearth.port.KubernetesObjects;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.provision.cluster.NodeObjects;
 import dev.hearth.provision.k3s.config.AdoptedClusterRules;
+import dev.hearth.provision.k3s.config.K3sConfigOverrides;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -119,7 +122,12 @@ public final class ClusterDiscovery {
                         .map(node -> toDraftNode(node, !isOwnCluster))
                         .toList())
                 .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
-        draft = DiscoveredK3sSettings.addTo(draft, isOwnCluster, api.objects());
+        Set<String> external = isOwnCluster
+                ? K3sConfigOverrides.of(
+                                entryServer.name(), K3sFlags.none(), shell.k3sProcess(K3sPaths.SERVER_UNIT), shell)
+                        .keys()
+                : Set.of();
+        draft = DiscoveredK3sSettings.addTo(draft, isOwnCluster, external, api.objects());
         return new ClusterImportResult(
                 isOwnCluster ? draft.withAdvanced(draft.advanced().withRegistries(mirrors.get())) : draft,
                 inventory.preserved(),

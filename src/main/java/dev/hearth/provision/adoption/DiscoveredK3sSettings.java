@@ -32,8 +32,9 @@ final class DiscoveredK3sSettings {
      * Returns the draft with the cluster's pod and Service networks.
      *
      * @param managed whether Hearth manages the nodes; if so, their options, labels and taints are added too
+     * @param external the options that drop-in files or the unit set, where they stay in effect without the plan
      */
-    static ClusterDraft addTo(ClusterDraft draft, boolean managed, KubernetesObjects objects)
+    static ClusterDraft addTo(ClusterDraft draft, boolean managed, Set<String> external, KubernetesObjects objects)
             throws ProblemException, InterruptedException {
         ClusterDraft result = draft;
         List<NodeOptions> nodes = new ArrayList<>();
@@ -55,7 +56,7 @@ final class DiscoveredK3sSettings {
                 result = result.withText(key(nodes.size(), "labels"), join(flags, NodeConfigs.NODE_LABEL))
                         .withText(key(nodes.size(), "taints"), join(flags, NodeConfigs.NODE_TAINT));
                 NodeRole role = node.role().equals("agent") ? NodeRole.AGENT : NodeRole.SERVER;
-                nodes.add(new NodeOptions(role, userOptions(flags, draft)));
+                nodes.add(new NodeOptions(role, userOptions(flags.without(external), draft)));
             }
         }
         return nodes.isEmpty() ? result : withOptions(result, nodes);
