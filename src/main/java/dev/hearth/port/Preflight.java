@@ -26,21 +26,19 @@ public interface Preflight {
      *
      * @param finishedAt when the checks finished
      * @param scanResult the devices that the nodes discovered on the LAN
-     * @param links the connectivity from each node to every other; empty for a single node
      */
-    record Report(Instant finishedAt, List<Finding> findings, NetworkScanResult scanResult, List<NodeLink> links) {
+    record Report(Instant finishedAt, List<Finding> findings, NetworkScanResult scanResult) {
         public Report {
             findings = List.copyOf(findings);
-            links = List.copyOf(links);
         }
 
         public Report(Instant finishedAt, List<Finding> findings) {
-            this(finishedAt, findings, NetworkScanResult.NONE, List.of());
+            this(finishedAt, findings, NetworkScanResult.NONE);
         }
 
         /** Returns a copy with different findings. */
         public Report withFindings(List<Finding> replacement) {
-            return new Report(finishedAt, replacement, scanResult, links);
+            return new Report(finishedAt, replacement, scanResult);
         }
 
         /**
@@ -189,31 +187,6 @@ public interface Preflight {
 
         public String id() {
             return remediation.id(node);
-        }
-    }
-
-    /**
-     * The connectivity from one node to another.
-     *
-     * @param rttMillis the average of a few pings; empty if none returned or none was sent
-     * @param lostPercent the packet loss of those pings, 0 to 100
-     * @param mtu the interface's MTU in bytes; empty if it was not tested
-     * @param mtuOk whether a packet of that size arrived
-     * @param openPorts the reachable ports, such as {@code 6443/tcp}
-     * @param blockedPorts the required ports that were not reachable
-     */
-    record NodeLink(
-            String from,
-            String to,
-            Optional<Double> rttMillis,
-            Optional<Integer> lostPercent,
-            Optional<Integer> mtu,
-            boolean mtuOk,
-            List<String> openPorts,
-            List<String> blockedPorts) {
-        public NodeLink {
-            openPorts = List.copyOf(openPorts);
-            blockedPorts = List.copyOf(blockedPorts);
         }
     }
 

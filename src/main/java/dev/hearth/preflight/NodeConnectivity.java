@@ -152,7 +152,7 @@ record NodeConnectivity(SurveyedNode source, List<SurveyedNode> nodes, Optional<
     }
 
     /** Returns whether a probe result says anything about the network path. */
-    boolean isConclusive(String[] probe) {
+    private boolean isConclusive(String[] probe) {
         boolean clusterMember = nodes.stream()
                 .filter(node -> node.node().address().toString().equals(probe[0]))
                 .anyMatch(SurveyedNode::isClusterMember);

@@ -114,11 +114,7 @@ public final class SshPreflight implements Preflight {
         RemediationOffers offers = RemediationOffers.collect(surveyedNodes, connectivity, findings, hosts);
         findings.replaceAll(offers::attachTo);
         new WorkstationReachabilityCheck(network).check(surveyedNodes, findings).ifPresent(findings::add);
-        return new Report(
-                clock.instant(),
-                RootCauses.link(findings),
-                observedOccupancy(spec, surveyedNodes),
-                NodeLinkSummaries.collect(connectivity));
+        return new Report(clock.instant(), RootCauses.link(findings), observedOccupancy(spec, surveyedNodes));
     }
 
     /**

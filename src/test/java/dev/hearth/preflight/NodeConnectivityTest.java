@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.node.ScriptOutput;
 import dev.hearth.port.Preflight.Finding;
-import dev.hearth.port.Preflight.NodeLink;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import java.time.Instant;
@@ -95,25 +94,6 @@ class NodeConnectivityTest {
         NodeConnectivity connectivity = connectivityWith("", "", "");
         assertEquals(CheckResult.ok("5/5"), connectivity.checkPorts(List.of()));
         assertEquals(CheckResult.ok("1500"), connectivity.checkPathMtu(List.of()));
-    }
-
-    @Test
-    void linkReportsLatencyLossMtuAndPorts() throws ProblemException {
-        NodeConnectivity connectivity = connectivityWith("12 tcp 2379 ok", "12 tcp 2379 refused", "");
-        List<NodeLink> links = NodeLinkSummaries.collect(List.of(connectivity));
-        assertEquals(List.of("node2", "node3"), links.stream().map(NodeLink::to).toList());
-        assertEquals(
-                new NodeLink(
-                        "node1",
-                        "node2",
-                        Optional.of(0.4),
-                        Optional.of(33),
-                        Optional.of(1500),
-                        true,
-                        List.of("6443/tcp", "8472/udp"),
-                        List.of("2379/tcp")),
-                links.getFirst());
-        assertEquals(Optional.empty(), links.getLast().rttMillis(), "no ping reply was received");
     }
 
     @ParameterizedTest

@@ -129,7 +129,6 @@ class UnexpectedValuesTest {
         nodes.set(0, node);
         NodeConnectivity connectivity =
                 new NodeConnectivity(node, nodes, Optional.of(ScriptOutput.parse("node1", survey)));
-        NodeLinkSummaries.collect(List.of(connectivity));
         List<Finding> findings = new ArrayList<>(new CrossNodeChecks(nodes).run());
         SshPreflight.CHECKS.forEach(check -> findings.add(node.evaluate(check)));
         findings.add(connectivity.toFinding("net.mesh.ports", connectivity.checkPorts(List.of())));

@@ -13,7 +13,6 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.Preflight.Finding;
-import dev.hearth.port.Preflight.NodeLink;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import java.time.Duration;
@@ -63,40 +62,6 @@ public final class UiSamples {
                         startedAt.plusSeconds(9),
                         new RunEvent.StepActing(
                                 StepId.of("node1/upload-k3s"), 1, LocalizableMessage.verbatim("missing"), List.of())));
-    }
-
-    /**
-     * Returns the links between the nodes of a fast network, in which one link is blocked by a firewall and one is
-     * slow.
-     */
-    private static List<NodeLink> links() {
-        List<String> ports = List.of("10250/tcp", "8472/udp", "6443/tcp", "2379/tcp", "2380/tcp");
-        return List.of(
-                link("node1", "node2", 0.4, 0, true, ports, List.of()),
-                link("node1", "node3", 4.2, 0, true, ports, List.of()),
-                link("node2", "node1", 0.5, 0, true, ports, List.of()),
-                link("node2", "node3", 0.4, 33, false, ports, List.of()),
-                link("node3", "node1", 0.4, 0, true, ports, List.of()),
-                link("node3", "node2", 0.3, 0, true, ports.subList(0, 3), ports.subList(3, 5)));
-    }
-
-    private static NodeLink link(
-            String from,
-            String to,
-            double rtt,
-            int lossPercent,
-            boolean fullMtu,
-            List<String> openPorts,
-            List<String> blockedPorts) {
-        return new NodeLink(
-                from,
-                to,
-                Optional.of(rtt),
-                Optional.of(lossPercent),
-                Optional.of(1500),
-                fullMtu,
-                openPorts,
-                blockedPorts);
     }
 
     /** Returns a scan result with the router, the nodes, and other devices at the VIP and in the address pool. */
@@ -190,7 +155,7 @@ public final class UiSamples {
                             Map.of("node", node, "found", "linux-image 6.1." + number, "required", "-"))));
             all.add(new Finding("net.mtu", node, Status.OK, "1500", null));
         }
-        return new Report(NOW.minus(Duration.ofMinutes(2)), all, NetworkScanResult.NONE, links());
+        return new Report(NOW.minus(Duration.ofMinutes(2)), all);
     }
 
     /** Returns a report with one blocking finding, two warnings and one check that did not run. */
@@ -230,6 +195,6 @@ public final class UiSamples {
             all.add(new Finding("net.ports", node, Status.OK, "", null));
         }
         all.add(new Finding("ip.vip.free", "", Status.OK, "192.168.1.200", null));
-        return new Report(NOW.minus(Duration.ofMinutes(2)), all, NetworkScanResult.NONE, links());
+        return new Report(NOW.minus(Duration.ofMinutes(2)), all);
     }
 }
