@@ -41,6 +41,21 @@ public final class RunState {
         RunAttributes withSeq(long newSeq) {
             return new RunAttributes(mode, cancel, problem, outcome, started, ended, newSeq);
         }
+
+        /** Keeps the stronger of the two requests. */
+        RunAttributes withCancel(RunEvent.CancelMode requested) {
+            RunEvent.CancelMode stronger = cancel == RunEvent.CancelMode.NOW ? cancel : requested;
+            return new RunAttributes(mode, stronger, problem, outcome, started, ended, seq);
+        }
+
+        /** Keeps the first problem. */
+        RunAttributes withProblem(Problem latest) {
+            return new RunAttributes(mode, cancel, problem == null ? latest : problem, outcome, started, ended, seq);
+        }
+
+        RunAttributes withOutcome(RunEvent.Outcome result, Instant at) {
+            return new RunAttributes(mode, cancel, problem, result, started, at, seq);
+        }
     }
 
     private RunState(Plan plan, StepStateTable table, RunAttributes attributes, Duration earlierAttempts) {
@@ -83,33 +98,9 @@ public final class RunState {
                         table.reset(),
                         new RunAttributes(e.mode(), null, null, null, entry.at(), null, entry.seq()),
                         earlierAttempts);
-            case RunEvent.CancelRequested e ->
-                withAttributes(new RunAttributes(
-                        updated.mode,
-                        stronger(updated.cancel, e.cancel()),
-                        updated.problem,
-                        updated.outcome,
-                        updated.started,
-                        updated.ended,
-                        updated.seq));
-            case RunEvent.RunProblem e ->
-                withAttributes(new RunAttributes(
-                        updated.mode,
-                        updated.cancel,
-                        updated.problem == null ? e.problem() : updated.problem,
-                        updated.outcome,
-                        updated.started,
-                        updated.ended,
-                        updated.seq));
-            case RunEvent.RunEnded e ->
-                withAttributes(new RunAttributes(
-                        updated.mode,
-                        updated.cancel,
-                        updated.problem,
-                        e.outcome(),
-                        updated.started,
-                        entry.at(),
-                        updated.seq));
+            case RunEvent.CancelRequested e -> withAttributes(updated.withCancel(e.cancel()));
+            case RunEvent.RunProblem e -> withAttributes(updated.withProblem(e.problem()));
+            case RunEvent.RunEnded e -> withAttributes(updated.withOutcome(e.outcome(), entry.at()));
             case RunEvent.StepEvent e ->
                 plan.ordinal(e.step())
                         .map(ordinal -> applyToStep(ordinal, e, entry.at(), updated))
@@ -126,10 +117,6 @@ public final class RunState {
 
     private RunState withAttributes(RunAttributes updated) {
         return new RunState(plan, table, updated, earlierAttempts);
-    }
-
-    private static RunEvent.CancelMode stronger(RunEvent.@Nullable CancelMode previous, RunEvent.CancelMode requested) {
-        return previous == RunEvent.CancelMode.NOW ? previous : requested;
     }
 
     public Plan plan() {
