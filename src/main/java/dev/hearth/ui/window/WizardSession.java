@@ -61,7 +61,6 @@ import dev.hearth.ui.wizard.LazyPage;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.WindowActions;
-import dev.hearth.ui.wizard.WizardPage;
 import dev.hearth.ui.wizard.WizardView;
 import dev.hearth.ui.wizard.WizardViewModel;
 import java.nio.file.Path;
@@ -130,22 +129,25 @@ public final class WizardSession {
         NetworkViewModel network = viewModels.network(context);
         review = viewModels.review(context);
         SummaryViewModel summary = viewModels.summary(draft, texts, environment.background(), environment.ui());
-        List<WizardPage> pages = List.of(
-                new WelcomePage(
+        List<LazyPage> pages = List.of(
+                LazyPage.of(
                         welcome,
-                        forget,
-                        adapters.isPractice(),
-                        texts,
-                        environment.clock(),
-                        importMethod -> createImportDialog(context, welcome, environment.desktop(), importMethod)),
-                new LazyPage(network, () -> new NetworkPage(network, texts, environment.clock())),
-                new LazyPage(nodes, () -> new NodesPage(nodes, environment.desktop())),
-                new LazyPage(certificates, () -> new CertificatesPage(certificates, texts, environment.desktop())),
-                new LazyPage(git, () -> new GitPage(git, texts, environment.desktop())),
-                new LazyPage(recovery, () -> new RecoveryPage(recovery, texts, environment.desktop())),
-                new LazyPage(
+                        () -> new WelcomePage(
+                                welcome,
+                                forget,
+                                adapters.isPractice(),
+                                texts,
+                                environment.clock(),
+                                importMethod ->
+                                        createImportDialog(context, welcome, environment.desktop(), importMethod))),
+                LazyPage.of(network, () -> new NetworkPage(network, texts, environment.clock())),
+                LazyPage.of(nodes, () -> new NodesPage(nodes, environment.desktop())),
+                LazyPage.of(certificates, () -> new CertificatesPage(certificates, texts, environment.desktop())),
+                LazyPage.of(git, () -> new GitPage(git, texts, environment.desktop())),
+                LazyPage.of(recovery, () -> new RecoveryPage(recovery, texts, environment.desktop())),
+                LazyPage.of(
                         review, () -> new ReviewPage(review, viewModels.export(context), texts, environment.desktop())),
-                new LazyPage(
+                LazyPage.of(
                         run,
                         () -> runPage = new RunPage(
                                 run,
@@ -154,13 +156,13 @@ public final class WizardSession {
                                 viewModels.failureDiagnosis(run, draft, environment.ui(), environment.background()),
                                 viewModels.diagnostics(context, environment.desktop()),
                                 adapters.isPractice())),
-                new LazyPage(
+                LazyPage.of(
                         summary,
                         () -> new SummaryPage(summary, environment.desktop(), () -> {
                             goToPage(PageId.CLUSTER);
                             maintenance.openExampleApp();
                         })),
-                new LazyPage(
+                LazyPage.of(
                         cluster,
                         () -> new ClusterPage(
                                 viewModels.dashboard(context, maintenance, replicas, planFile),
@@ -168,8 +170,7 @@ public final class WizardSession {
                                 () -> createAddNodeDialog(context, maintenance, environment.desktop()),
                                 environment.desktop(),
                                 new PlanNavigation(this::goToPage, this::goToField, this::summaryOf))));
-        wizard = new WizardViewModel(
-                draft, pages.stream().map(WizardPage::pageModel).toList());
+        wizard = new WizardViewModel(draft, pages.stream().map(LazyPage::model).toList());
         nodes.onReady(wizard::advance);
         nodes.checkAutomatically(environment.scheduler());
         certificates.onReady(wizard::advance);
@@ -177,7 +178,9 @@ public final class WizardSession {
         nodes.onNavigateToProblem(wizard::navigateTo);
         maintenance.onStart(this::startRun, prepared -> {
             // The Run page asks before the window closes during a run, so it has to exist.
-            pages.stream().filter(page -> page.pageModel().id() == PageId.RUN).forEach(WizardPage::view);
+            pages.stream()
+                    .filter(page -> page.model().id() == PageId.RUN)
+                    .forEach(page -> page.view().get());
             draft.preparedProperty().set(Optional.of(prepared));
             run.begin(prepared);
         });

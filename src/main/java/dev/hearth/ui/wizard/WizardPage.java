@@ -6,9 +6,8 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 
-/** A page of the wizard, consisting of a model and a view. */
+/** The view of a wizard page. Its state is in a {@link PageModel}. */
 public interface WizardPage {
-    PageModel pageModel();
 
     /** Returns the view, which is created once. Call on the FX thread. */
     Node view();

@@ -27,7 +27,7 @@ import javafx.scene.layout.VBox;
 
 /** The wizard's frame, with the header, the step list, the current page and the footer. */
 public final class WizardView extends BorderPane {
-    private final Map<PageId, WizardPage> pages = new EnumMap<>(PageId.class);
+    private final Map<PageId, LazyPage> pages = new EnumMap<>(PageId.class);
     private final WizardViewModel model;
     private final HeaderView header;
     private final StepperView stepper;
@@ -46,14 +46,14 @@ public final class WizardView extends BorderPane {
      */
     public WizardView(
             WizardViewModel model,
-            List<? extends WizardPage> wizardPages,
+            List<LazyPage> wizardPages,
             DraftModel draft,
             PracticeControls practiceControls,
             ObservableValue<SaveStatus> saveStatus,
             Texts texts,
             WindowActions window) {
         this.model = model;
-        wizardPages.forEach(page -> pages.put(page.pageModel().id(), page));
+        wizardPages.forEach(page -> pages.put(page.model().id(), page));
         PracticeGuide guide = new PracticeGuide(practiceControls.faults(), draft, model);
         Optional<SimulationSpeedMenu> speedMenu =
                 practiceControls.simulationSpeed().map(speed -> new SimulationSpeedMenu(speed, texts));
@@ -161,6 +161,6 @@ public final class WizardView extends BorderPane {
     }
 
     private WizardPage page(PageId id) {
-        return Objects.requireNonNull(pages.get(id));
+        return Objects.requireNonNull(pages.get(id)).view().get();
     }
 }

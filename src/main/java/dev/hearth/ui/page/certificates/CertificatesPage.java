@@ -7,7 +7,6 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.FormPage;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import javafx.scene.layout.VBox;
 
 /** The DNS & certificates page: the issuer, the domain and the credential test, beside instructions. */
 public final class CertificatesPage implements WizardPage {
-    private final CertificatesViewModel model;
     private final CertificateIssuerCard names;
     private final ExternalServicesCard services;
     private final DnsCredentialTestPane credentialTest;
@@ -26,7 +24,6 @@ public final class CertificatesPage implements WizardPage {
     private final Region view;
 
     public CertificatesPage(CertificatesViewModel model, Texts texts, DesktopIntegration desktop) {
-        this.model = model;
         names = new CertificateIssuerCard(model, texts);
         services = new ExternalServicesCard(model.services(), texts);
         credentialTest = new DnsCredentialTestPane(model, texts);
@@ -50,11 +47,6 @@ public final class CertificatesPage implements WizardPage {
                 List.of(names, services),
                 List.of(privateCa, DnsCredentialHelpCard.of(model, texts, desktop)));
         EscapeKeyHandler.install(view, model.credentialTest()::stop);
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import java.util.Map;
@@ -200,11 +199,6 @@ public final class ClusterPage implements WizardPage {
 
     private List<Node> withPlan(Function<ClusterSpec, List<Node>> cardsOfPlan) {
         return model.specProperty().getValue().map(cardsOfPlan).orElse(List.of());
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.hearth.ui.control.EscapeKeyHandler;
 import dev.hearth.ui.control.FormPage;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import javafx.scene.Node;
@@ -19,13 +18,11 @@ import javafx.scene.layout.VBox;
  * write, on the right.
  */
 public final class GitPage implements WizardPage {
-    private final GitViewModel model;
     private final RepositoryCard repository;
 
     private final DialogOverlay view;
 
     public GitPage(GitViewModel model, Texts texts, DesktopIntegration desktop) {
-        this.model = model;
         repository = new RepositoryCard(model, texts, desktop);
         // Above the Advanced section, which would push the result out of view.
         repository
@@ -39,11 +36,6 @@ public final class GitPage implements WizardPage {
                 "git", texts, List.of(repository), List.of(new DeployKeyCard(model, texts, desktop), usage)));
         HostKeyDialog.install(view, model.connectionTest().hostKeyCheck().promptProperty(), texts);
         EscapeKeyHandler.install(view, model.connectionTest()::stop);
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

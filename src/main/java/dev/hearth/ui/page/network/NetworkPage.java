@@ -20,7 +20,6 @@ import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.PeriodicFxTask;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -145,11 +144,6 @@ public final class NetworkPage implements WizardPage {
         }
         rows.add(row);
         return row;
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.hearth.ui.page.nodes.editor.MachinePicker;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.nodes.editor.SshSettingsForm;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.Optional;
 import javafx.scene.Node;
@@ -20,14 +19,12 @@ import javafx.scene.layout.VBox;
 
 /** The Nodes page: one login, the machines that the scan found, and the findings of their checks. */
 public final class NodesPage implements WizardPage {
-    private final NodesViewModel model;
     private final SshSettingsForm login;
     private final MachinePicker machines;
     private final Node checkLater;
     private final DialogOverlay view;
 
     public NodesPage(NodesViewModel model, DesktopIntegration desktop) {
-        this.model = model;
         Texts texts = model.context().texts();
         login = SshSettingsForm.inline(model, desktop);
         SshSettingsForm.submitWhenFinished(login, model, model::submitLogin);
@@ -39,11 +36,6 @@ public final class NodesPage implements WizardPage {
         view = new DialogOverlay(ScrollablePage.wrap(new VBox(14, header, login, machines)));
         machines.showDialogsIn(view);
         EscapeKeyHandler.install(view, model::stop);
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

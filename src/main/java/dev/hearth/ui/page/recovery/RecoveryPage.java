@@ -11,7 +11,6 @@ import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.PathRow;
 import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import javafx.beans.binding.BooleanExpression;
@@ -92,11 +91,6 @@ public final class RecoveryPage implements WizardPage {
     private void usePassphrase(boolean own) {
         model.useOwnPassphrase(own);
         focusFirst();
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

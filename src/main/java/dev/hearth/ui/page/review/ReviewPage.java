@@ -20,7 +20,6 @@ import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.page.review.ReviewViewModel.Phase;
 import dev.hearth.ui.page.review.ReviewViewModel.State;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.Map;
 import java.util.Optional;
@@ -135,11 +134,6 @@ public final class ReviewPage implements WizardPage {
     private void showOptions(AdvancedOptions options) {
         view.show(DetailsDialog.of(
                 "review-options", Icon.PREFERENCES, texts.get("review.advanced"), options, texts, view::hide));
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

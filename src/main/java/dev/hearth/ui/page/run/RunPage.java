@@ -21,7 +21,6 @@ import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.steps.PlanLabels;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.util.List;
@@ -281,11 +280,6 @@ public final class RunPage implements WizardPage {
         }
         closeDialog.show(owner, close);
         return false;
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

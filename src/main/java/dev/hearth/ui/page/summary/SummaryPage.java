@@ -11,7 +11,6 @@ import dev.hearth.ui.control.PageHeader;
 import dev.hearth.ui.control.ScrollablePage;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +82,6 @@ public final class SummaryPage implements WizardPage {
             checklist.getChildren().add(accessCards.exampleAppItem(deployExample));
         }
         return List.of(header, checklist);
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

@@ -23,7 +23,6 @@ import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.PeriodicFxTask;
 import dev.hearth.ui.fx.TextMetrics;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.ImportSource;
-import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,11 +141,6 @@ public final class WelcomePage implements WizardPage {
         label.setMaxHeight(Double.MAX_VALUE);
         VBox.setVgrow(label, Priority.ALWAYS);
         return label;
-    }
-
-    @Override
-    public PageModel pageModel() {
-        return model;
     }
 
     @Override

@@ -62,6 +62,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -98,6 +99,10 @@ public final class ScriptedRun {
     private Consumer<JournalEntry> listener = entry -> {};
     private Consumer<LogLine> log = line -> {};
     private final List<JournalEntry> entries = new ArrayList<>();
+
+    /** The model of the page that was created last. */
+    private RunViewModel pageModel;
+
     private Instant now = START;
     private long seq;
 
@@ -228,6 +233,7 @@ public final class ScriptedRun {
     }
 
     RunPage page(RunViewModel model, StaleLockTakeover lockTakeover) {
+        pageModel = model;
         return new RunPage(
                 model,
                 lockTakeover,
@@ -249,7 +255,7 @@ public final class ScriptedRun {
                 Labels.spacer(),
                 page.footerEnd().orElseThrow());
         Stage stage = Screenshots.show(Theme.LIGHT, new BorderPane(page.view(), null, null, footer, null), 1072, 720);
-        page.pageModel().onEnter();
+        Objects.requireNonNull(pageModel).onEnter();
         return stage;
     }
 
