@@ -114,6 +114,9 @@ class SimulatedGitOpsIT {
 
         assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
         assertEquals(List.of(), appliedSteps());
+        objects().delete(MetalLbManifests.GENERAL_POOL);
+        homelab.clock().sleep(Duration.ofSeconds(10));
+        assertTrue(objects().get(MetalLbManifests.GENERAL_POOL).isPresent(), "Argo CD self-heals without a commit");
         assertPlanChangeGoesThroughGit();
         assertPlanChangeIsMergedIntoEditedFile();
     }

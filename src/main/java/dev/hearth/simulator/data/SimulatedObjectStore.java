@@ -25,6 +25,7 @@ public final class SimulatedObjectStore {
     private final Map<ObjectRef, String> otherManagers = new LinkedHashMap<>();
 
     private final Map<ObjectRef, Lifecycle> lifecycles = new LinkedHashMap<>();
+    private long revision;
 
     /**
      * When an object was created and last changed.
@@ -40,6 +41,7 @@ public final class SimulatedObjectStore {
     }
 
     public void restoreFrom(SimulatedObjectStore other) {
+        revision++;
         replace(objects, other.objects);
         replace(lastApplied, other.lastApplied);
         replace(otherManagers, other.otherManagers);
@@ -49,6 +51,11 @@ public final class SimulatedObjectStore {
     private static <V> void replace(Map<ObjectRef, V> target, Map<ObjectRef, V> source) {
         target.clear();
         target.putAll(source);
+    }
+
+    /** Returns a number that grows whenever an object is created, changed or deleted. */
+    public long revision() {
+        return revision;
     }
 
     public Lifecycle lifecycle(ObjectRef ref, Instant now) {
@@ -125,6 +132,7 @@ public final class SimulatedObjectStore {
     }
 
     public void delete(ObjectRef ref) {
+        revision++;
         objects.remove(ref);
         lastApplied.remove(ref);
         otherManagers.remove(ref);
@@ -133,6 +141,7 @@ public final class SimulatedObjectStore {
 
     private void store(KubernetesManifest manifest, Instant now) {
         if (!manifest.equals(objects.put(manifest.ref(), manifest))) {
+            revision++;
             lifecycles.compute(
                     manifest.ref(),
                     (ref, lifecycle) -> lifecycle == null

@@ -71,6 +71,7 @@ final class SimulatedArgoCd {
 
     private void sync(LiveObject application, Instant now) {
         fetchedHead(application, now)
+                .filter(head -> ArgoCdManifests.hasAutoSync(application))
                 .filter(head -> !stateKey(head)
                         .equals(syncedStates.get(application.ref().name())))
                 .ifPresent(head -> {
@@ -99,7 +100,7 @@ final class SimulatedArgoCd {
      * Reading all files on every simulation tick would slow the simulator down.
      */
     private String stateKey(SimulatedGitRepository.Head head) {
-        return head.commit() + cluster.objects().hashCode();
+        return head.commit() + " " + cluster.objectStore().revision();
     }
 
     Optional<Map<String, Object>> status(LiveObject application, Instant now) {
