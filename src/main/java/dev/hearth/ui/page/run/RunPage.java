@@ -205,7 +205,7 @@ public final class RunPage implements WizardPage {
         panel.setVisible(!graph.isVisible());
         if (graph.isVisible()) {
             graph.show(RunCards.of(narrator));
-            graph.select(model.selection().section().map(RunOutline.Section::id));
+            graph.select(model.selection().marked().map(RunOutline.Section::id));
             model.selection().section().ifPresent(section -> strip.show(narrator, section));
         } else {
             panel.show(narrator);
@@ -247,7 +247,7 @@ public final class RunPage implements WizardPage {
 
     private void closePanel() {
         panelOpen = false;
-        model.selection().section().ifPresent(section -> pick(section.id()));
+        model.selection().marked().ifPresentOrElse(section -> pick(section.id()), this::refresh);
         focusFirst();
     }
 

@@ -45,13 +45,18 @@ final class RunSelection {
         pickedStep = Optional.empty();
     }
 
-    Optional<Section> section() {
+    /** Returns the picked component, or else the one that the run is at. A run that has succeeded is at none. */
+    Optional<Section> marked() {
         return summary.getValue()
-                .flatMap(current -> pickedComponent
-                        .flatMap(current.outline()::section)
-                        .or(current::current)
-                        .or(() -> current.outline().sections().stream()
-                                .min(Comparator.comparing(section -> !current.hasApplied(section)))));
+                .flatMap(current ->
+                        pickedComponent.flatMap(current.outline()::section).or(current::current));
+    }
+
+    /** Returns the component to describe: the marked one, or else the first that the run changed. */
+    Optional<Section> section() {
+        return marked().or(() -> summary.getValue()
+                .flatMap(current -> current.outline().sections().stream()
+                        .min(Comparator.comparing(section -> !current.hasApplied(section)))));
     }
 
     /** Returns the picked step, or else the most relevant one of the picked component or of the whole run. */

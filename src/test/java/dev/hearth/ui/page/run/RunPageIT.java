@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.message.StepObservation;
@@ -84,6 +85,29 @@ class RunPageIT {
 
     private static String text(Stage stage, String id) {
         return Fx.get(() -> ((Labeled) find(stage, id)).getText());
+    }
+
+    @Test
+    void outlinesNoCardAfterSuccessUntilUserPicksOne() {
+        Stage stage = openBuild();
+        scenario.runToSuccess();
+        Fx.await("the build has ended", () -> model.phaseProperty().getValue() == RunPhase.READY);
+        click(stage, "#all-steps");
+        click(stage, "#run-panel-close");
+        assertEquals(
+                0,
+                Fx.get(() -> stage.getScene()
+                        .getRoot()
+                        .lookupAll(".component-card:selected")
+                        .size()));
+
+        Fx.run(() -> model.selection().pickComponent(ComponentId.K3S));
+        assertEquals(
+                1,
+                Fx.get(() -> stage.getScene()
+                        .getRoot()
+                        .lookupAll(".component-card:selected")
+                        .size()));
     }
 
     @Test
