@@ -23,7 +23,8 @@ public final class KeychainCheckBox extends HBox {
 
     /** @param idPrefix the prefix of the control's id */
     public KeychainCheckBox(String idPrefix, DraftModel draft, Texts texts) {
-        checkBox = new CheckBox(texts.get("keychain.keep"));
+        String name = texts.get(draft.isPractice() ? "keychain.keep.practice" : "keychain.keep");
+        checkBox = new CheckBox(name);
         checkBox.setId(idPrefix + "-keep");
         Buttons.withHelp(checkBox, texts.get("help.keep"));
         checkBox.setWrapText(true);
@@ -38,7 +39,6 @@ public final class KeychainCheckBox extends HBox {
         getChildren().addAll(Labels.singleLine("", "h-field-label"), column);
         getStyleClass().add("h-field");
         managedProperty().bind(visibleProperty());
-        String name = texts.get("keychain.keep");
         draft.keychainStateProperty().subscribe((KeychainState state) -> {
             checkBox.setSelected(state.enabled());
             String message = note.show(state.problem());

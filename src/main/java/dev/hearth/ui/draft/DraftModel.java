@@ -47,6 +47,7 @@ public final class DraftModel {
     private final ObjectProperty<KeychainState> keychainState = new SimpleObjectProperty<>(KeychainState.DISABLED);
     private final List<Runnable> openListeners = new ArrayList<>();
     private StoreSync storeSync = beforeRun -> false;
+    private boolean practice;
 
     /**
      * @param validator a pure and fast validator, see {@link dev.hearth.domain.cluster.ClusterDraftValidator#validate}
@@ -55,6 +56,15 @@ public final class DraftModel {
         this.validator = validator;
         validation.set(validator.apply(initial));
         draft.set(initial);
+    }
+
+    /** Whether the draft belongs to Practice mode, whose keychain is simulated. */
+    public boolean isPractice() {
+        return practice;
+    }
+
+    public void setPractice(boolean value) {
+        practice = value;
     }
 
     public ReadOnlyObjectProperty<ClusterDraft> draftProperty() {

@@ -109,6 +109,7 @@ public final class WizardSession {
         this.ui = environment.ui();
         Texts texts = environment.texts();
         draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+        draft.setPractice(adapters.isPractice());
         PageContext context =
                 new PageContext(draft, texts, environment.ui(), environment.background(), environment.clock());
         welcome = viewModels.welcome(context, environment.desktop(), window::startPractice);
