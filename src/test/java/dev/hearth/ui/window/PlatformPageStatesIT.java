@@ -413,6 +413,7 @@ class PlatformPageStatesIT {
         PageState state = screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), adapters -> {}, window -> {});
         state.assertProblems(ProblemCode.FIELD_EMPTY);
         state.assertEnabled("recovery-saved");
+        state.assertShows("recovery-keep", "simulated keychain");
         state.assertHidden("recovery-passphrase");
     }
 
@@ -512,7 +513,7 @@ class PlatformPageStatesIT {
                 window -> {});
         state.assertShows("review-network", "192.168.5.200", "192.168.5.201");
         state.assertShows("review-certificates", "*.home.example.com", "Route 53", "nas");
-        state.assertShows("review-git", "github.com", "ann/home.git, hearth/home");
+        state.assertShows("review-git", "github.com", "ann/home.git, hearth/home", "Argo CD gets write access");
     }
 
     private static void testDnsCredentials(SessionFixture window) {
