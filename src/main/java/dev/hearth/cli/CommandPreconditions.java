@@ -110,9 +110,9 @@ record CommandPreconditions(Terminal terminal) {
                     unresolved.isEmpty() ? "cli.checks.ok" : "cli.checks.open",
                     Map.of(
                             "count",
-                            String.valueOf(unresolved.size() - repeated),
+                            unresolved.size() - repeated,
                             "checks",
-                            String.valueOf(report.findings().size())));
+                            report.findings().size()));
         }
         return unresolved.isEmpty();
     }

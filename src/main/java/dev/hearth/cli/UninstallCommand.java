@@ -60,10 +60,8 @@ final class UninstallCommand extends Subcommand {
                 terminal.printMessage(
                         "health.uninstall.dns",
                         Map.of(
-                                "domain",
-                                platform.domain(),
-                                "address",
-                                spec.addresses().traefik()));
+                                "domain", platform.domain(),
+                                "address", spec.addresses().traefik()));
             }
         }
         return exitCode;

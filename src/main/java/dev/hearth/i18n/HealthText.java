@@ -29,10 +29,8 @@ public final class HealthText {
                 (health.apiReachable() ? "health.api" : "health.api-unreachable")
                         + (spec.apiNode().isPresent() ? ".own" : ""),
                 Map.of(
-                        "vip",
-                        spec.addresses().vip(),
-                        "node",
-                        spec.apiNode().map(NodeSpec::name).orElse(""))));
+                        "vip", spec.addresses().vip(),
+                        "node", spec.apiNode().map(NodeSpec::name).orElse(""))));
         lines.add(texts.get(
                 !health.apiReachable()
                         ? "health.servers-unreachable"

@@ -28,14 +28,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that compare nodes with each other: duplicate identities, clock skew, reachability and IP conflicts. */
-final class CrossNodeChecks {
+record CrossNodeChecks(List<SurveyedNode> nodes) {
     private static final NodeCheck TIME_SYNC =
             new NodeCheck("time.sync", CrossNodeChecks::checkTimeSync).reading("time.synced", "yes|no");
 
-    private final List<SurveyedNode> nodes;
-
-    CrossNodeChecks(List<SurveyedNode> nodes) {
-        this.nodes = List.copyOf(nodes);
+    CrossNodeChecks {
+        nodes = List.copyOf(nodes);
     }
 
     List<Finding> run() {

@@ -107,9 +107,7 @@ final class RemediationOffers {
                 && assessment.peers().workstation().isEmpty()
                 && nodeOf(finding).isServer()) {
             problem = problem.withArg("code", "unknown-workstation")
-                    .withArg(
-                            "subnet",
-                            nodeOf(finding).spec().addresses().lan().subnet().toString());
+                    .withArg("subnet", nodeOf(finding).spec().addresses().lan().subnet());
         }
         if (problem.code() == ProblemCode.PREFLIGHT_FIREWALL_BY_HAND) {
             return withProblem(finding, problem.withDetail(manualRules(finding)));

@@ -47,7 +47,6 @@ public final class BootstrapPlanFactory {
         return plan(Components.ALL, spec, releases, basePorts, services);
     }
 
-    /** Returns the plan for the given components. */
     public static Plan plan(
             Components components,
             ClusterSpec spec,

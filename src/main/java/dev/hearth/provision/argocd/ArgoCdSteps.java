@@ -58,7 +58,7 @@ public final class ArgoCdSteps {
                         PlatformStepIds.ADMIN_PASSWORD,
                         1,
                         1,
-                        LocalizableMessage.verbatim(ArgoCdManifests.INITIAL_PASSWORD.toString()),
+                        LocalizableMessage.verbatim(ArgoCdManifests.INITIAL_PASSWORD),
                         Edge.hard(PlatformStepIds.ARGO_CD, "admin-password")),
                 PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
                 spec,

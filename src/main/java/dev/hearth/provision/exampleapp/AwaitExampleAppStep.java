@@ -22,7 +22,6 @@ import dev.hearth.provision.exampleapp.manifest.ExampleAppManifests;
 import dev.hearth.provision.manifest.ImagePulls;
 import dev.hearth.provision.manifest.PodFailure;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /** Waits until Argo CD has deployed the app. Hearth applies nothing itself, so this proves the user's own workflow. */
@@ -59,9 +58,9 @@ record AwaitExampleAppStep(ExampleAppTarget target) implements Step {
         if (decrypted.filter(LiveObject.Condition::isTrue).isEmpty()) {
             return waiting(
                     describe(sealed.get(), "Synced"),
-                    decrypted.map(condition -> Problem.blocking(
-                                    ProblemCode.SEALED_SECRET_NOT_SYNCED,
-                                    Map.of("name", ExampleAppManifests.NAME, "namespace", ExampleAppManifests.NAME))
+                    decrypted.map(condition -> Problem.blocking(ProblemCode.SEALED_SECRET_NOT_SYNCED)
+                            .withArg("name", ExampleAppManifests.NAME)
+                            .withArg("namespace", ExampleAppManifests.NAME)
                             .withDetail(condition.message())));
         }
         RolloutStatus rollout = deployment.get().rollout();

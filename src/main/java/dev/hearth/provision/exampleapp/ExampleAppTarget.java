@@ -84,12 +84,7 @@ record ExampleAppTarget(ClusterSpec spec, PlatformSpec platform, PlannedGitRepos
         return StepInfos.onCluster(
                 id,
                 ExampleAppPlanFactory.COMPONENT,
-                new RetryPolicy(
-                        LocalizableMessage.verbatim(pollTarget.toString()),
-                        Duration.ofSeconds(1),
-                        expected,
-                        timeout,
-                        3),
+                new RetryPolicy(LocalizableMessage.verbatim(pollTarget), Duration.ofSeconds(1), expected, timeout, 3),
                 List.of(edge));
     }
 }

@@ -11,8 +11,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Waits until the VIP responds with this cluster's CA and a certificate that has the VIP as a SAN. */
-public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements Step, ScriptExportable {
+public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements ReadOnlyStep, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -61,7 +61,7 @@ public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements Step, S
         String expected = caHash(context.require(OutputKeys.TOKEN).revealText());
         if (!response.get().caSha256().equals(expected)) {
             return new ProbeResult.Impossible(Problem.blocking(ProblemCode.VIP_OTHER_CERTIFICATE)
-                    .withArg("vip", vip.toString())
+                    .withArg("vip", vip)
                     .withArg("found", shorten(response.get().caSha256()))
                     .withArg("required", shorten(expected)));
         }
@@ -86,11 +86,6 @@ public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements Step, S
                 "get",
                 "--raw",
                 "/readyz");
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: kube-vip announces the VIP.
     }
 
     /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */

@@ -11,8 +11,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.ReadOnlyStep;
 import dev.hearth.engine.plan.RetryPolicy;
-import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.node.NodeFacts;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * Verifies that the VIP can fail over to every server: each one runs a kube-vip pod that uses the interface with its
  * node IP, and no server has the VIP on another interface.
  */
-record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements Step, ScriptExportable {
+record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements ReadOnlyStep, ScriptExportable {
     @Override
     public StepInfo info() {
         return StepInfos.onCluster(
@@ -97,8 +97,7 @@ record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements Ste
     }
 
     private static boolean isReadyOn(LiveObject pod, NodeSpec server) {
-        return pod.text("spec", "nodeName").filter(server.name()::equals).isPresent()
-                && pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return pod.text("spec", "nodeName").filter(server.name()::equals).isPresent() && pod.isConditionTrue("Ready");
     }
 
     private ProbeResult diagnoseMissingPod(NodeSpec server, StepContext context)
@@ -112,7 +111,7 @@ record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements Ste
                 MessageKey.VIP_WRONG_INTERFACE.of(server.name(), found, required),
                 Problem.blocking(ProblemCode.VIP_WRONG_INTERFACE)
                         .withArg("node", server.name())
-                        .withArg("vip", spec.addresses().vip().toString())
+                        .withArg("vip", spec.addresses().vip())
                         .withArg("found", found)
                         .withArg("required", required));
     }
@@ -131,10 +130,5 @@ record VerifyVipInterfacesStep(ClusterSpec spec, StepPorts ports) implements Ste
                     "--for=condition=Ready",
                     "--timeout=5s");
         }
-    }
-
-    @Override
-    public void apply(StepContext context) {
-        // Nothing to apply: InstallKubeVipStep configures the interfaces.
     }
 }

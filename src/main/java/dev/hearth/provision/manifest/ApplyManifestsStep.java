@@ -109,11 +109,7 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
     /** A condition that must hold in addition to objects and pods being ready. */
     @FunctionalInterface
     public interface ReadinessCheck {
-        /**
-         * Checks the condition.
-         *
-         * @return a description of what is missing, or empty if the condition holds
-         */
+        /** @return a description of what is missing, or empty if the condition holds */
         Optional<LocalizableMessage> findUnmetCondition(KubernetesApi api, StepContext context)
                 throws ProblemException, InterruptedException;
     }
@@ -199,8 +195,8 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
         ManifestComparison comparison = ManifestComparison.of(manifests, api, ports.gitOps());
         Optional<ObjectRef> foreign = comparison.findForeign();
         if (foreign.isPresent()) {
-            return new ProbeResult.Impossible(Problem.blocking(
-                    ProblemCode.OBJECT_FOREIGN, Map.of("object", foreign.get().toString())));
+            return new ProbeResult.Impossible(
+                    Problem.blocking(ProblemCode.OBJECT_FOREIGN).withArg("object", foreign.get()));
         }
         List<PlannedChange> changes = comparison.changes();
         Optional<Problem> conflict = comparison.findConflict();

@@ -37,13 +37,13 @@ public final class ImagePulls {
                                 && SYMPTOMS.contains(stalled.suspectedCause().code()));
         List<LiveObject> pending = waiting
                 ? objects.list("v1", "Pod", namespace, "").stream()
-                        .filter(pod -> pod.text("status", "phase").orElse("").equals("Pending"))
+                        .filter(pod -> pod.textOrEmpty("status", "phase").equals("Pending"))
                         .toList()
                 : List.of();
         List<LiveObject> events = pending.isEmpty() ? List.of() : objects.list("v1", "Event", namespace, "");
         for (LiveObject pod : pending) {
             Optional<String> image = findImage(pod, events);
-            String node = pod.text("spec", "nodeName").orElse("");
+            String node = pod.textOrEmpty("spec", "nodeName");
             // A node that has failed never reports the end of its pull.
             if (image.isPresent()
                     && objects.get(NodeObjects.node(node))
@@ -62,17 +62,17 @@ public final class ImagePulls {
                 .filter(event -> event.text("involvedObject", "uid").equals(pod.text("metadata", "uid")))
                 .toList();
         List<String> finished = own.stream()
-                .filter(event -> event.text("reason").orElse("").matches("Pulled|Failed"))
+                .filter(event -> event.textOrEmpty("reason").matches("Pulled|Failed"))
                 .map(ImagePulls::containerOf)
                 .toList();
         return own.stream()
-                .filter(event -> event.text("reason").orElse("").equals("Pulling"))
+                .filter(event -> event.textOrEmpty("reason").equals("Pulling"))
                 .filter(event -> !finished.contains(containerOf(event)))
-                .map(event -> event.text("message").orElse("").replaceFirst("^Pulling image \"(.*)\"$", "$1"))
+                .map(event -> event.textOrEmpty("message").replaceFirst("^Pulling image \"(.*)\"$", "$1"))
                 .findFirst();
     }
 
     private static String containerOf(LiveObject event) {
-        return event.text("involvedObject", "fieldPath").orElse("");
+        return event.textOrEmpty("involvedObject", "fieldPath");
     }
 }

@@ -43,18 +43,16 @@ final class PodSandboxFailures {
         return pod.text("spec", "nodeName").isPresent()
                 && pod.items("status", "containerStatuses").stream()
                         .allMatch(container -> container
-                                .text("state", "waiting", "reason")
-                                .orElse("")
+                                .textOrEmpty("state", "waiting", "reason")
                                 .equals("ContainerCreating"));
     }
 
     private static Optional<String> latestMessage(LiveObject pod, List<LiveObject> events) {
         return events.stream()
-                .filter(event -> event.text("reason").orElse("").equals(FAILURE_REASON)
-                        && event.text("involvedObject", "name")
-                                .orElse("")
+                .filter(event -> event.textOrEmpty("reason").equals(FAILURE_REASON)
+                        && event.textOrEmpty("involvedObject", "name")
                                 .equals(pod.ref().name()))
-                .max(Comparator.comparing(event -> event.text("lastTimestamp").orElse("")))
+                .max(Comparator.comparing(event -> event.textOrEmpty("lastTimestamp")))
                 .flatMap(event -> event.text("message"));
     }
 

@@ -56,7 +56,7 @@ record DeleteUnplannedServersStep(ClusterSpec spec, StepId previousStep, StepPor
                         LocalizableMessage.verbatim(String.join(", ", names)),
                         names.stream()
                                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
-                                .map(object -> ObjectChanges.remove(object))
+                                .map(ObjectChanges::remove)
                                 .toList());
     }
 

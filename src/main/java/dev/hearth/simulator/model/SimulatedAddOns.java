@@ -129,15 +129,18 @@ final class SimulatedAddOns {
                 new ObjectRef("v1", "Pod", NAMESPACE, name),
                 Map.of(
                         "metadata",
-                        Map.of(
-                                "name", name,
-                                "namespace", NAMESPACE,
-                                "uid", name,
-                                "labels", addOn.labels(),
-                                "ownerReferences", List.of(Map.of("kind", "ReplicaSet", "name", addOn.name()))),
-                        "spec",
-                        Map.of("nodeName", node, "containers", List.of(container)),
+                                Map.of(
+                                        "name", name,
+                                        "namespace", NAMESPACE,
+                                        "uid", name,
+                                        "labels", addOn.labels(),
+                                        "ownerReferences", List.of(Map.of("kind", "ReplicaSet", "name", addOn.name()))),
+                        "spec", Map.of("nodeName", node, "containers", List.of(container)),
                         "status",
-                        Map.of("phase", "Running", "conditions", List.of(Map.of("type", "Ready", "status", "True")))));
+                                Map.of(
+                                        "phase",
+                                        "Running",
+                                        "conditions",
+                                        List.of(Map.of("type", "Ready", "status", "True")))));
     }
 }

@@ -117,12 +117,9 @@ final class SimulatedNodeObjects {
                         "kind", "Node",
                         "metadata",
                                 Map.of(
-                                        "name",
-                                        node.name(),
-                                        "labels",
-                                        node.labels(),
-                                        "annotations",
-                                        annotations(node.name())),
+                                        "name", node.name(),
+                                        "labels", node.labels(),
+                                        "annotations", annotations(node.name())),
                         "spec", Map.of("unschedulable", isCordoned(node.name())),
                         "status", Map.of("conditions", conditions, "capacity", Map.of("cpu", "4"))));
     }
