@@ -57,7 +57,7 @@ public final class ClusterScopedAdapters {
     StepPorts forSteps(ClusterSpec spec) throws ProblemException {
         return new StepPorts(
                 adapters.nodeAccess().hosts(),
-                adapters.apis(),
+                adapters.apis().scaledBy(spec.timeoutScale()),
                 adapters.artifacts(spec.name()),
                 adapters.network(),
                 adapters.kubeconfigs(),
@@ -120,6 +120,7 @@ public final class ClusterScopedAdapters {
     /** Opens the API at the VIP. A missing kubeconfig is fetched from a server first. */
     KubernetesApi openApi(ClusterSpec spec) throws ProblemException, InterruptedException {
         return adapters.apis()
+                .scaledBy(spec.timeoutScale())
                 .open(spec.addresses().vip().toString(), LocalKubeconfig.loadOrFetch(spec, forSteps(spec), now()));
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import java.util.SequencedMap;
@@ -13,6 +14,11 @@ public interface KubernetesApiFactory {
      * @throws ProblemException KUBECONFIG_UNREADABLE
      */
     KubernetesApi open(String address, Secret kubeconfig) throws ProblemException;
+
+    /** Returns a factory whose connections and requests have longer time limits. */
+    default KubernetesApiFactory scaledBy(TimeoutScale scale) {
+        return this;
+    }
 
     /**
      * Returns the server URL in a kubeconfig, such as {@code https://192.168.5.11:6443}.

@@ -35,7 +35,6 @@ import java.util.function.Consumer;
  * handles retries.
  */
 final class Fabric8KubernetesApi implements KubernetesApi {
-    private static final int CONNECT_MILLIS = 3_000;
     /**
      * The timeout of a whole call, as a multiple of the request timeout. A call may send several requests, and applying
      * sixteen large CRDs at once keeps a slow server busy for a while.
@@ -71,13 +70,17 @@ final class Fabric8KubernetesApi implements KubernetesApi {
     }
 
     static Fabric8KubernetesApi open(
-            String url, KubeconfigFile kubeconfig, Duration requestTimeout, VerificationCache verificationCache)
+            String url,
+            KubeconfigFile kubeconfig,
+            Duration connectTimeout,
+            Duration requestTimeout,
+            VerificationCache verificationCache)
             throws ProblemException {
         PinnedTls tls = PinnedTls.of(kubeconfig);
         // Config.empty ignores the workstation's environment, kubeconfig and proxies.
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(url)
-                .withConnectionTimeout(CONNECT_MILLIS)
+                .withConnectionTimeout((int) connectTimeout.toMillis())
                 .withRequestTimeout((int) requestTimeout.toMillis())
                 .withRequestRetryBackoffLimit(0)
                 .build();

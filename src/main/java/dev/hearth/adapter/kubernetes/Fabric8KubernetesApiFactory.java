@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.kubernetes;
 
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.network.ApiServerEndpoint;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -19,23 +20,29 @@ import java.util.SequencedMap;
  * closes them all.
  */
 public final class Fabric8KubernetesApiFactory implements KubernetesApiFactory, AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
     private final int port;
     private final Duration requestTimeout;
     private final VerificationCache verificationCache;
     private final Map<ConnectionKey, Fabric8KubernetesApi> connections = new HashMap<>();
+    private final TimeoutScale scale;
+    private final Map<TimeoutScale, Fabric8KubernetesApiFactory> scaled = new HashMap<>();
 
     private record ConnectionKey(String address, Secret kubeconfig) {}
 
     /** @param verificationCache remembers which manifests have already been found to match their live objects */
     public Fabric8KubernetesApiFactory(VerificationCache verificationCache) {
-        this(ApiServerEndpoint.PORT, Duration.ofSeconds(8), verificationCache);
+        this(ApiServerEndpoint.PORT, Duration.ofSeconds(8), TimeoutScale.NONE, verificationCache);
     }
 
     Fabric8KubernetesApiFactory(int port, Duration requestTimeout) {
-        this(port, requestTimeout, VerificationCache.inMemory());
+        this(port, requestTimeout, TimeoutScale.NONE, VerificationCache.inMemory());
     }
 
-    private Fabric8KubernetesApiFactory(int port, Duration requestTimeout, VerificationCache verificationCache) {
+    private Fabric8KubernetesApiFactory(
+            int port, Duration requestTimeout, TimeoutScale scale, VerificationCache verificationCache) {
+        this.scale = scale;
         this.verificationCache = verificationCache;
         this.port = port;
         this.requestTimeout = requestTimeout;
@@ -49,11 +56,20 @@ public final class Fabric8KubernetesApiFactory implements KubernetesApiFactory, 
             api = Fabric8KubernetesApi.open(
                     "https://" + address + ":" + port,
                     KubeconfigFile.read(kubeconfig),
-                    requestTimeout,
+                    scale.apply(CONNECT_TIMEOUT),
+                    scale.apply(requestTimeout),
                     verificationCache);
             connections.put(key, api);
         }
         return api;
+    }
+
+    @Override
+    public synchronized KubernetesApiFactory scaledBy(TimeoutScale other) {
+        return other.equals(scale)
+                ? this
+                : scaled.computeIfAbsent(
+                        other, _ -> new Fabric8KubernetesApiFactory(port, requestTimeout, other, verificationCache));
     }
 
     @Override
@@ -75,5 +91,6 @@ public final class Fabric8KubernetesApiFactory implements KubernetesApiFactory, 
     public synchronized void close() {
         connections.values().forEach(Fabric8KubernetesApi::disconnect);
         connections.clear();
+        scaled.values().forEach(Fabric8KubernetesApiFactory::close);
     }
 }

@@ -116,7 +116,7 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         }
         if (node.role() == NodeRole.SERVER
                 && ports.network()
-                        .pingApi(node.address(), TIMEOUT)
+                        .pingApi(node.address(), node.access().timeoutScale().apply(TIMEOUT))
                         .filter(LocalNetwork.ApiPingResult::pong)
                         .isEmpty()) {
             return Optional.of(MessageKey.UNREACHABLE.of(ApiServerEndpoint.url(node.address()) + "/ping"));

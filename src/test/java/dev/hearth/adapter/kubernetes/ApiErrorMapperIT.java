@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
@@ -19,7 +20,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +151,23 @@ class ApiErrorMapperIT {
                 Fabric8KubernetesApiFactory apis =
                         new Fabric8KubernetesApiFactory(server.getLocalPort(), Duration.ofMillis(300))) {
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> assertUnreachable(apis));
+        }
+    }
+
+    @Test
+    void waitsLongerWithTimeoutScale() throws Exception {
+        try (FakeApiServer server = FakeApiServer.start("server");
+                Fabric8KubernetesApiFactory apis =
+                        new Fabric8KubernetesApiFactory(server.port(), Duration.ofMillis(300))) {
+            server.handle("/api/v1", exchange -> {
+                new CompletableFuture<>()
+                        .completeOnTimeout("late", 1, TimeUnit.SECONDS)
+                        .join();
+                exchange.sendResponseHeaders(404, -1);
+                exchange.close();
+            });
+            KubernetesApi api = apis.scaledBy(new TimeoutScale(100)).open("127.0.0.1", FakeApiServer.kubeconfig());
+            assertEquals(Optional.empty(), api.objects().get(new ObjectRef("v1", "ConfigMap", "default", "notes")));
         }
     }
 
