@@ -2,6 +2,7 @@
 package dev.hearth.adapter.kubernetes;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
@@ -40,6 +41,8 @@ final class Fabric8KubernetesApi implements KubernetesApi {
      * sixteen large CRDs at once keeps a slow server busy for a while.
      */
     private static final int CALL_TIMEOUT_FACTOR = 8;
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     /**
      * The limit on concurrent dry runs and applies across all steps. The API server does not throttle an
      * administrator's requests.
@@ -48,15 +51,20 @@ final class Fabric8KubernetesApi implements KubernetesApi {
 
     private final KubernetesClient client;
     private final ApiErrorMapper errorMapper;
+    private final TimeoutScale scale;
     private final ServerSideApply serverSideApply;
     private final Semaphore applyPermits = new Semaphore(MAX_CONCURRENT_APPLIES);
     private final Queue<Fabric8NodeWatch> watches = new ConcurrentLinkedQueue<>();
 
     private Fabric8KubernetesApi(
-            KubernetesClient client, ApiErrorMapper errorMapper, VerificationCache verificationCache) {
+            KubernetesClient client,
+            ApiErrorMapper errorMapper,
+            TimeoutScale scale,
+            VerificationCache verificationCache) {
         this.client = client;
         this.serverSideApply = new ServerSideApply(client, verificationCache);
         this.errorMapper = errorMapper;
+        this.scale = scale;
     }
 
     /**
@@ -72,16 +80,16 @@ final class Fabric8KubernetesApi implements KubernetesApi {
     static Fabric8KubernetesApi open(
             String url,
             KubeconfigFile kubeconfig,
-            Duration connectTimeout,
             Duration requestTimeout,
+            TimeoutScale scale,
             VerificationCache verificationCache)
             throws ProblemException {
         PinnedTls tls = PinnedTls.of(kubeconfig);
         // Config.empty ignores the workstation's environment, kubeconfig and proxies.
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(url)
-                .withConnectionTimeout((int) connectTimeout.toMillis())
-                .withRequestTimeout((int) requestTimeout.toMillis())
+                .withConnectionTimeout((int) scale.apply(CONNECT_TIMEOUT).toMillis())
+                .withRequestTimeout((int) scale.apply(requestTimeout).toMillis())
                 .withRequestRetryBackoffLimit(0)
                 .build();
         KubernetesClient client = new KubernetesClientBuilder()
@@ -91,7 +99,9 @@ final class Fabric8KubernetesApi implements KubernetesApi {
                 .build();
         return new Fabric8KubernetesApi(
                 client,
-                new ApiErrorMapper(URI.create(url).getHost(), requestTimeout.multipliedBy(CALL_TIMEOUT_FACTOR)),
+                new ApiErrorMapper(
+                        URI.create(url).getHost(), scale.apply(requestTimeout).multipliedBy(CALL_TIMEOUT_FACTOR)),
+                scale,
                 verificationCache);
     }
 
@@ -176,7 +186,7 @@ final class Fabric8KubernetesApi implements KubernetesApi {
 
     @Override
     public KubernetesProbes probes() {
-        return new Fabric8KubernetesProbes(client, errorMapper);
+        return new Fabric8KubernetesProbes(client, errorMapper, scale);
     }
 
     /** Does nothing, because the connection is shared with other callers that opened the same API. */

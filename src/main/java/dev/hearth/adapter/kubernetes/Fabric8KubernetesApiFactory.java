@@ -20,8 +20,6 @@ import java.util.SequencedMap;
  * closes them all.
  */
 public final class Fabric8KubernetesApiFactory implements KubernetesApiFactory, AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
-
     private final int port;
     private final Duration requestTimeout;
     private final VerificationCache verificationCache;
@@ -56,8 +54,8 @@ public final class Fabric8KubernetesApiFactory implements KubernetesApiFactory, 
             api = Fabric8KubernetesApi.open(
                     "https://" + address + ":" + port,
                     KubeconfigFile.read(kubeconfig),
-                    scale.apply(CONNECT_TIMEOUT),
-                    scale.apply(requestTimeout),
+                    requestTimeout,
+                    scale,
                     verificationCache);
             connections.put(key, api);
         }

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.kubernetes;
 
 import dev.hearth.adapter.TimeLimiter;
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
@@ -24,15 +25,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Probes pods and etcd through the API server. */
-record Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapper) implements KubernetesProbes {
+record Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapper, TimeoutScale scale)
+        implements KubernetesProbes {
     /** How the API server's proxy reports a failed connection (apimachinery, util/proxy/transport.go). */
     private static final String PROXY_FAILURE = "error trying to reach service";
 
     private static final int ALREADY_EXISTS = 409;
 
     @Override
-    public Optional<String> findConnectFailure(ObjectRef pod, int port, String path, Duration timeout)
+    public Optional<String> findConnectFailure(ObjectRef pod, int port, String path, Duration unscaled)
             throws ProblemException, InterruptedException {
+        Duration timeout = scale.apply(unscaled);
         String proxyPath = podPath(pod) + ":" + port + "/proxy" + path;
         try {
             // The API server itself waits 30 s for a connection whose packets are dropped.
@@ -59,8 +62,9 @@ record Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapp
     }
 
     @Override
-    public CommandResult exec(ObjectRef pod, String container, List<String> command, Duration timeout)
+    public CommandResult exec(ObjectRef pod, String container, List<String> command, Duration unscaled)
             throws ProblemException, InterruptedException {
+        Duration timeout = scale.apply(unscaled);
         String query = command.stream()
                 .map(word -> "&command=" + URLEncoder.encode(word, StandardCharsets.UTF_8))
                 .collect(Collectors.joining("", "?stdout=true&stderr=true&container=" + container, ""));
@@ -111,7 +115,8 @@ record Fabric8KubernetesProbes(KubernetesClient client, ApiErrorMapper errorMapp
     }
 
     @Override
-    public LiveObject readNodeStats(String node, Duration timeout) throws ProblemException, InterruptedException {
+    public LiveObject readNodeStats(String node, Duration unscaled) throws ProblemException, InterruptedException {
+        Duration timeout = scale.apply(unscaled);
         ObjectRef ref = new ObjectRef("v1", "Node", "", node);
         return new ApiErrorMapper(errorMapper.server(), timeout)
                 .execute(

@@ -158,7 +158,7 @@ public final class ClusterHealthCheck {
                             if (request) {
                                 return Optional.of(isReady(address.get()));
                             }
-                            Thread.sleep(READINESS_TIMEOUT);
+                            Thread.sleep(spec.timeoutScale().apply(READINESS_TIMEOUT));
                             return Optional.of(false);
                         })
                         .orElseThrow();
