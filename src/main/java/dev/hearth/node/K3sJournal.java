@@ -60,6 +60,7 @@ public final class K3sJournal {
             "[Ee]viction manager",
             "oom_score_adj",
             "Nameserver limits exceeded",
+            "Housekeeping took longer than expected",
             "Unable to read config path",
             "invalid capacity 0 on image filesystem",
             "Failed to get the info of the filesystem",

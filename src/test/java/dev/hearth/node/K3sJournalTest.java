@@ -40,13 +40,10 @@ class K3sJournalTest {
         assertEquals(UNKNOWN.formatted(416), problem.detail());
     }
 
-    @Test
-    void ignoresKubeletWarningAboutTooManyNameservers() throws Exception {
-        log(
-                "E0115 08:00:00.1 812 dns.go:154] \"Nameserver limits exceeded\" err=\"some nameservers have been omitted\"",
-                20,
-                10,
-                1);
+    @ParameterizedTest
+    @ValueSource(strings = {"Nameserver limits exceeded", "Housekeeping took longer than expected"})
+    void ignoresHarmlessKubeletErrors(String message) throws Exception {
+        log("E0115 08:00:00.1 812 kubelet.go:154] \"" + message + "\" err=\"details\"", 20, 10, 1);
         assertEquals(Optional.empty(), journal().findRepeatingError());
     }
 
