@@ -260,9 +260,6 @@ nft list ruleset 2>/dev/null | awk -v skip="^(${t}ip filter FORWARD$|ip6 |arp |b
 wait
 for f in "$work"/pong.*; do [ -e "$f" ] && say net.pong "$(cat "$f")"; done
 for a in $2; do
-  # Parse the packet loss and mean round-trip time from "3 received, 0% packet loss" and "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms".
-  p=$(awk '/packet loss/ {for (i = 1; i <= NF; i++) if ($i ~ /%$/) l = $i} /min\/avg\/max/ {split($0, h, "= "); split(h[2], t, "/"); r = t[2]} END {sub("%", "", l); if (r != "") print int(l + 0.5), r}' "$work/ping.$a" 2>/dev/null)
-  [ -n "$p" ] && say net.ping "$a $p"
   m=$(ip neigh show "$a" 2>/dev/null | awk '{for (i = 1; i < NF; i++) if ($i == "lladdr") print $(i + 1)}' | head -n 1)
   [ -n "$m" ] && say net.neighbour "$a $m"
 done

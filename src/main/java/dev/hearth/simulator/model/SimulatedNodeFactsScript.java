@@ -118,8 +118,6 @@ final class SimulatedNodeFactsScript {
         for (String address : splitArgument(args, 1)) {
             Optional<String> mac = Ipv4.parse(address).flatMap(ip -> world.resolveMac(ip, receivedAt));
             mac.ifPresent(found -> appendFact(text, "net.pong", address));
-            mac.ifPresent(found ->
-                    appendFact(text, "net.ping", address + " 0 0." + (3 + Math.floorMod(found.hashCode(), 5))));
             mac.ifPresent(found -> appendFact(text, "net.neighbour", address + " " + found));
         }
         new SimulatedNetwork(world)
