@@ -73,6 +73,7 @@ final class HearthCli {
     private static List<String> java(String classPath) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "@" + Path.of("installers", "jvm.options").toAbsolutePath(),
                 "-cp",
                 classPath,
                 "dev.hearth.Launcher");
