@@ -153,6 +153,24 @@ class PracticeRemediationIT {
     }
 
     @Test
+    void waitsLongerForRebootWithTimeoutScale() throws Exception {
+        adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
+        adapters.homelab().setFault(SimulatedFault.NODE_DIES, true);
+        ClusterSpec spec = spec(
+                adapters.initialDraft().withText("advanced.timeout-scale", "2"),
+                PreflightDecisions.NONE.toggleRemediations(List.of("node2/os.cgroup"), true));
+        run(adapters.useCases().buildCluster().plan(spec), RunEvent.Mode.APPLY);
+        assertEquals(
+                List.of("12"),
+                events.stream()
+                        .filter(RunEvent.StepFailed.class::isInstance)
+                        .map(event ->
+                                ((RunEvent.StepFailed) event).problem().args().get("found"))
+                        .toList(),
+                "minutes waited");
+    }
+
+    @Test
     void reportsNodeLostAfterRebootAndResumesWhenItReturns() throws Exception {
         adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
         adapters.homelab().setFault(SimulatedFault.NODE_DIES, true);
@@ -186,7 +204,10 @@ class PracticeRemediationIT {
     }
 
     private ClusterSpec spec(PreflightDecisions decisions) {
-        ClusterDraft draft = adapters.initialDraft();
+        return spec(adapters.initialDraft(), decisions);
+    }
+
+    private static ClusterSpec spec(ClusterDraft draft, PreflightDecisions decisions) {
         return Objects.requireNonNull(ClusterDraftValidator.validate(
                         draft.withPlatform(draft.platform().withScope("control-plane"))
                                 .withDecisions(decisions))

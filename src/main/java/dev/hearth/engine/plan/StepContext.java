@@ -70,6 +70,11 @@ public interface StepContext {
         return limit;
     }
 
+    /** Sleeps between two polls of a loop that gives up after a fixed number, which extends it like a time limit. */
+    default void sleepScaled(Duration interval) throws InterruptedException {
+        sleep(scaleTimeout(interval));
+    }
+
     /** Returns the current time according to the run's clock. */
     default Instant now() {
         return Instant.now();

@@ -89,7 +89,7 @@ public final class AwaitAppsStep implements Step {
         LocalizableMessage summary = MessageKey.APPS_NOT_RUNNING.of(
                 unhealthy.stream().map(UserApp::name).toList());
         return unhealthy.stream().anyMatch(AwaitAppsStep::mayRecover)
-                        && context.sinceApplied().compareTo(RECOVERY_TIMEOUT) < 0
+                        && context.sinceApplied().compareTo(context.scaleTimeout(RECOVERY_TIMEOUT)) < 0
                 ? ProbeResult.needed(summary)
                 : ProbeResult.satisfied(summary);
     }

@@ -122,7 +122,7 @@ record VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedGitRe
             }
             context.reportProgress(
                     (double) (completedPolls + poll) / (2 * MAX_POLLS), LocalizableMessage.verbatim(target));
-            context.sleep(POLL_INTERVAL);
+            context.sleepScaled(POLL_INTERVAL);
         }
         String summary = CreateApplicationsStep.findApplication(api, APPLICATION)
                 .map(ApplicationStatus::summary)

@@ -40,10 +40,10 @@ final class AbandonedChallenges {
                         && listChallenges(desired, objects).stream()
                                 .noneMatch(challenge -> isReplacement(challenge, desired));
                 i++) {
-            context.sleep(POLL_INTERVAL);
+            context.sleepScaled(POLL_INTERVAL);
         }
         // Creation timestamps have a resolution of one second.
-        context.sleep(POLL_INTERVAL);
+        context.sleepScaled(POLL_INTERVAL);
         for (LiveObject challenge : listChallenges(desired, objects).stream()
                 .filter(each -> isAbandoned(each, desired))
                 .toList()) {

@@ -59,7 +59,7 @@ final class TerminatingChallenges {
                         && !previousReasons.isEmpty()
                         && reasons(list(namespace, objects)).stream().anyMatch(previousReasons::contains);
                 i++) {
-            context.sleep(POLL_INTERVAL);
+            context.sleepScaled(POLL_INTERVAL);
         }
     }
 

@@ -91,7 +91,7 @@ public record NodeDrain(ClusterSpec spec, NodeSpec node, StepPorts ports) {
             context.reportProgress(
                     (double) attempt / MAX_ATTEMPTS,
                     MessageKey.EVICTION_WAITS.of(blocked.getFirst().args().getOrDefault("pod", "")));
-            context.sleep(RETRY_INTERVAL);
+            context.sleepScaled(RETRY_INTERVAL);
         }
     }
 

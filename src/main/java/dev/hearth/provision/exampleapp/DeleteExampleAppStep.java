@@ -82,7 +82,7 @@ record DeleteExampleAppStep(ExampleAppTarget target) implements Step {
                     return;
                 }
                 context.reportProgress((double) poll / MAX_POLLS, LocalizableMessage.verbatim(ExampleAppTarget.ROOT));
-                context.sleep(POLL_INTERVAL);
+                context.sleepScaled(POLL_INTERVAL);
             }
         }
         throw Problem.blocking(ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", GitOpsLayout.ROOT))

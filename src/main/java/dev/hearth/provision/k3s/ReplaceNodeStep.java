@@ -120,8 +120,8 @@ record ReplaceNodeStep(ClusterSpec spec, NodeSpec node, StepPorts ports) impleme
             }
             context.reportProgress(
                     (double) waited.toSeconds() / NOT_READY_TIMEOUT.toSeconds(),
-                    LocalizableMessage.verbatim("Node " + node.name() + " Ready=True"));
-            context.sleep(POLL_INTERVAL);
+                    MessageKey.AWAITING_NOT_READY.of(node.name()));
+            context.sleepScaled(POLL_INTERVAL);
         }
         lostVolumes(context)
                 .forEach(volume -> context.log(MessageKey.PERMANENT_LOSS.of(MessageKey.VOLUME_DATA.of(volume))));

@@ -4,7 +4,6 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -119,9 +118,8 @@ record ServersWithChangedIp(List<NodeSpec> servers, StepOutputs updatedFacts) {
                     throw blocker.get().asException();
                 }
                 context.reportProgress(
-                        (double) waited.toSeconds() / ELECTION_TIMEOUT.toSeconds(),
-                        LocalizableMessage.verbatim(blocker.get().code().id()));
-                context.sleep(POLL_INTERVAL);
+                        (double) waited.toSeconds() / ELECTION_TIMEOUT.toSeconds(), MessageKey.AWAITING_QUORUM.of());
+                context.sleepScaled(POLL_INTERVAL);
                 blocker = findQuorumProblem(server, spec, unchanged, ports, context);
             }
             context.log(MessageKey.ARCHIVING_ETCD_DATA.of(server.name()));

@@ -300,7 +300,7 @@ public final class ApplyManifestsStep implements Step, GitManifestSource, Script
         }
         if (!comparison.toCommit().isEmpty()) {
             for (int polls = 0; polls < MAX_POLLS && isAnyRevisionUnchanged(revisions, api); polls++) {
-                context.sleep(POLL_INTERVAL);
+                context.sleepScaled(POLL_INTERVAL);
             }
         }
         // Apply directly as well. Hearth's field manager still co-owns fields that the plan no longer sets, and they

@@ -120,7 +120,7 @@ public record PrunePlan(List<Row> rows) {
                     ArgoCdManifests.application(application), Map.of(ArgoCdManifests.REFRESH_ANNOTATION, "normal"));
         }
         for (int polls = 0; polls < MAX_POLLS && isStillWantedByArgoCd(objects); polls++) {
-            context.sleep(POLL_INTERVAL);
+            context.sleepScaled(POLL_INTERVAL);
         }
         for (Row row : rows.stream().filter(Row::isRemovable).toList()) {
             context.log(MessageKey.DELETING.of(row.ref()));

@@ -35,7 +35,7 @@ record ClockSynchronizer(NodeSpec node, StepPorts ports) {
                 }
                 return;
             }
-            context.sleep(POLL_INTERVAL);
+            context.sleepScaled(POLL_INTERVAL);
         }
     }
 

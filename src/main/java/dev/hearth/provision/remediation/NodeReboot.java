@@ -2,7 +2,7 @@
 package dev.hearth.provision.remediation;
 
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.message.LocalizableMessage;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -35,17 +35,17 @@ public record NodeReboot(NodeSpec node, StepPorts ports) {
                 throw e;
             }
         }
+        Duration timeout = context.scaleTimeout(TIMEOUT);
         String lastStatus = "";
-        for (Duration waited = Duration.ZERO; waited.compareTo(TIMEOUT) < 0; waited = waited.plus(POLL_INTERVAL)) {
+        for (Duration waited = Duration.ZERO; waited.compareTo(timeout) < 0; waited = waited.plus(POLL_INTERVAL)) {
             context.reportProgress(
-                    (double) waited.toSeconds() / TIMEOUT.toSeconds(),
-                    LocalizableMessage.verbatim("boot_id " + lastStatus));
+                    (double) waited.toSeconds() / timeout.toSeconds(), MessageKey.AWAITING_REBOOT.of(node.name()));
             context.sleep(POLL_INTERVAL);
             try {
                 if (!ports.shell(node).bootId().equals(previousBootId)) {
                     return;
                 }
-                lastStatus = previousBootId;
+                lastStatus = "boot_id " + previousBootId;
             } catch (ProblemException e) {
                 // Any connection error is possible during a reboot, but the host key must stay the same.
                 if (e.problem().code() == ProblemCode.SSH_HOST_KEY_CHANGED) {
@@ -56,7 +56,7 @@ public record NodeReboot(NodeSpec node, StepPorts ports) {
         }
         throw Problem.blocking(ProblemCode.MEND_NOT_BACK)
                 .withArg("node", node.name())
-                .withArg("found", TIMEOUT.toMinutes())
+                .withArg("found", timeout.toMinutes())
                 .withDetail(lastStatus)
                 .asException();
     }

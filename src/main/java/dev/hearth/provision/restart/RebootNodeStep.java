@@ -106,7 +106,7 @@ final class RebootNodeStep implements Step {
                         spec, ports, context, api -> api.objects().get(NodeObjects.node(node)))
                 .flatMap(found -> found.text("status", "nodeInfo", "bootID"));
         return reported.isPresent() && reported.equals(marker.findPreviousBootId(context))
-                ? ProbeResult.needed(MessageKey.NODE_IN_CLUSTER.of(node.name(), spec.name()))
+                ? ProbeResult.needed(MessageKey.AWAITING_KUBELET.of(node.name()))
                 : ProbeResult.satisfied(MessageKey.NODE_REBOOTED.of(node.name()));
     }
 

@@ -82,7 +82,7 @@ record UpdateNodeAddressesStep(
         Duration lastFault = start;
         String failure = "";
         while (context.elapsed().minus(lastFault).compareTo(STABLE_AFTER) < 0) {
-            if (context.elapsed().minus(start).compareTo(TIMEOUT) > 0) {
+            if (context.elapsed().minus(start).compareTo(context.scaleTimeout(TIMEOUT)) > 0) {
                 throw Problem.blocking(ProblemCode.K3S_NODE_IP_STALE)
                         .withArg("node", server.apply(context).name())
                         .withDetail(failure)
