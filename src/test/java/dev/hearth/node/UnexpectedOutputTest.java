@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.PropertyTests;
+import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -34,7 +35,9 @@ class UnexpectedOutputTest {
             RemoteHost host = (RemoteHost) Proxy.newProxyInstance(
                     RemoteHost.class.getClassLoader(),
                     new Class<?>[] {RemoteHost.class},
-                    (proxy, method, args) -> new CommandResult(exitCode, stdout, ""));
+                    (proxy, method, args) -> method.getName().equals("access")
+                            ? new SshAccess("node1", 22, "homelab", new SshAccess.Login.Agent(), null, null)
+                            : new CommandResult(exitCode, stdout, ""));
             return query.run(new NodeClient("node1", host));
         }
 

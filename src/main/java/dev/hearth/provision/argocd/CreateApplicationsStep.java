@@ -59,7 +59,7 @@ record CreateApplicationsStep(StepInfo info, GitTreeBuilder treeBuilder) impleme
         for (GitOpsLayout.Component part : tree.components()) {
             Optional<ApplicationStatus> found = findApplication(treeBuilder.api(context), part.name());
             if (found.filter(each -> each.syncsFrom(tree.url(), tree.branch())).isEmpty()) {
-                changes.add(ObjectChanges.create(ArgoCdManifests.application(part.name())));
+                changes.add(ObjectChanges.createOrUpdate(ArgoCdManifests.application(part.name()), found.isPresent()));
             } else if (found.get().hasAutomatedPolicy()) {
                 automatic++;
                 obsolete.addAll(found.get().obsoleteObjects(part));

@@ -57,7 +57,7 @@ record EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) implements 
             Optional<ApplicationStatus> found = CreateApplicationsStep.findApplication(api, name);
             if (found.filter(each -> each.hasAutomatedPolicy() && each.syncsFrom(tree.url(), tree.branch()))
                     .isEmpty()) {
-                changes.add(ObjectChanges.create(ArgoCdManifests.application(name)));
+                changes.add(ObjectChanges.createOrUpdate(ArgoCdManifests.application(name), found.isPresent()));
             } else if (found.get().isSynced(Set.of())) {
                 syncedCount++;
             } else if (ArgoCdManifests.hasAutoSync(found.get().application())) {

@@ -13,6 +13,10 @@ public final class ObjectChanges {
         return new PlannedChange(PlannedChange.Verb.CREATE, object.toString(), "cluster");
     }
 
+    public static PlannedChange createOrUpdate(ObjectRef object, boolean exists) {
+        return exists ? update(object, "cluster") : create(object);
+    }
+
     public static PlannedChange remove(ObjectRef object) {
         return new PlannedChange(PlannedChange.Verb.REMOVE, object.toString(), "cluster");
     }
