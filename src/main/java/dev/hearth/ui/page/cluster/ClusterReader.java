@@ -138,7 +138,7 @@ record ClusterReader(
         checkFailures.forEach(problem -> found.add(Finding.of(problem, Optional.empty(), texts)));
         if (root.isEmpty()) {
             watchProblems.forEach(problem -> found.add(
-                    Finding.of(problem.withSeverity(Severity.SHOULD_FIX), Optional.of(ComponentId.K3S), texts)));
+                    Finding.of(problem.withSeverity(Severity.SHOULD_FIX), blame(problem, ComponentId.K3S), texts)));
         }
         found.addAll(stepFailures);
         // Steps also have work to do while pods or nodes restart, which is not drift.
@@ -183,6 +183,11 @@ record ClusterReader(
                 && Objects.equals(cause.args().get("name"), other.args().get("name"));
     }
 
+    /** Only the health check can tell whether k3s or kube-vip is the reason for an unreachable API server. */
+    private static Optional<ComponentId> blame(Problem problem, ComponentId reporter) {
+        return Optional.of(reporter).filter(_ -> problem.code() != ProblemCode.API_UNREACHABLE);
+    }
+
     private static Optional<ComponentId> findOwner(Problem cause, List<ComponentHealth> observed) {
         return observed.stream()
                 .filter(component -> component.problems().stream().anyMatch(problem -> isSame(cause, problem)))
@@ -214,7 +219,7 @@ record ClusterReader(
             Problem warning = problem.withSeverity(Severity.SHOULD_FIX);
             failures.add(Finding.of(
                     new ClusterCondition(warning, ClusterCondition.actionFor(problem), node),
-                    Optional.of(states.owner(ordinal)).filter(_ -> root.isEmpty() || !node.isEmpty()),
+                    blame(problem, states.owner(ordinal)).filter(_ -> root.isEmpty() || !node.isEmpty()),
                     texts));
         }
         return failures;

@@ -330,6 +330,17 @@ class ClusterViewModelIT {
     }
 
     @Test
+    void blamesNoComponentWhenOnlyTheNodeWatchHasLostTheApiServer() {
+        enter(DashboardFixture.built(3));
+        fixture.completeDryRun();
+        Problem unreachable = Problem.blocking(ProblemCode.API_UNREACHABLE).withArg("host", "192.168.5.200");
+        fixture.watchers.getFirst().accept(new NodeWatch.Snapshot(List.of(), Optional.of(unreachable)));
+        fixture.advanceTime(Duration.ZERO);
+        assertEquals(1, model.readingProperty().getValue().findings().size());
+        assertEquals(Tone.GOOD, cardState(ComponentId.K3S));
+    }
+
+    @Test
     void showsSkippedStepAsWaitingOnceItsDependencySucceeds() {
         enter();
         fixture.hosts.forgetPassword("192.168.5.11");
