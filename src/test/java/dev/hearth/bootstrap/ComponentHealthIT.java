@@ -39,6 +39,24 @@ class ComponentHealthIT extends AbstractCommandTest {
     private static final ObjectRef SPEAKER = new ObjectRef("apps/v1", "DaemonSet", "metallb-system", "speaker");
 
     @Test
+    void countsPodsOfServerWhereOnlyK3sHasStopped() throws Exception {
+        startWithCluster(3, "platform");
+        SimulatedWorld world = adapters.homelab().world();
+        world.withLock(now -> {
+            world.findNode("node3").orElseThrow().service().stop();
+            return now;
+        });
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--json"), this::output);
+        assertEquals(
+                List.of("k3s"),
+                reportedComponents().stream()
+                        .filter(component -> !component.path("state").asText().equals("healthy"))
+                        .map(component -> component.path("id").asText())
+                        .toList(),
+                this::output);
+    }
+
+    @Test
     void namesEachBrokenComponentAndNoOther() throws Exception {
         startWithCluster(3, "platform");
         assertStatus(ExitCodes.OK, Map.of(), "3/3 nodes available", "VIP 192.168.5.200 on node", "valid until");

@@ -103,14 +103,16 @@ public record ClusterSnapshot(
     }
 
     /**
-     * Returns a workload's rollout without the pods that are Ready on a lost node. A DaemonSet needs no pod on such a
-     * node, so its status is taken as it is.
+     * Returns a workload's rollout without the pods that are Ready on a lost node. Containers keep running on a server
+     * where only k3s has stopped. A DaemonSet needs no pod on a lost node, so its status is taken as it is.
      */
     public RolloutStatus rolloutOf(LiveObject workload) {
         RolloutStatus reported = workload.rollout();
         List<PodState> ready =
                 podsOf(workload).stream().filter(PodState::isReady).toList();
-        int serving = (int) ready.stream().filter(this::isServing).count();
+        int serving = (int) ready.stream()
+                .filter(pod -> isServing(pod) || servers.refusing().contains(pod.node()))
+                .count();
         return serving == ready.size() || workload.ref().kind().equals("DaemonSet")
                 ? reported
                 : new RolloutStatus(reported.desired(), reported.updated(), Math.min(reported.ready(), serving));
