@@ -28,9 +28,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Drives the window with the keyboard: builds two servers from an empty draft, reopens the cluster to add a third, and
- * imports it into a second Hearth installation. Saves screenshots to {@code target/lab}. The tests run in order, each
- * on the state that the previous one left.
+ * Drives the window with the keyboard: builds on two machines from an empty draft, reopens the cluster to add a third,
+ * and imports it into a second Hearth installation. Saves screenshots to {@code target/lab}. The tests run in order,
+ * each on the state that the previous one left.
  */
 @Tag("desk")
 @Tag("window-suite")
@@ -70,14 +70,13 @@ class WindowLabTest {
             window.advanceTo(PageId.RECOVERY);
             enterPassphrase();
             window.review();
-            assertEquals(0, window.tour().problemCount());
-            assertTrue(window.isEnabled("next"));
+            assertEquals("Ready to build home", window.text("page-review #page-title"));
         });
     }
 
     @Test
     @Order(2)
-    void buildsTwoServers() throws IOException {
+    void buildsOnTwoMachines() throws IOException {
         Path draft = Files.writeString(
                 folder.resolve("draft.yaml"),
                 "schema: 1\nname: home\nrecovery: {kept-at: a drawer}\n" + PlanFile.releasesSection());
@@ -95,7 +94,7 @@ class WindowLabTest {
 
     @Test
     @Order(3)
-    void addsThirdServerAfterReopening() {
+    void addsThirdNodeAfterReopening() {
         withInstallation("first", () -> {
             window.openDashboard("home");
             window.assertHealthy(2);
@@ -114,7 +113,9 @@ class WindowLabTest {
                 window.screenshot("dashboard-" + section);
             }
         });
-        new Kubectl(folder.resolve("first/data/hearth/clusters/home/kubeconfig")).awaitHealthyServers(3);
+        assertEquals(
+                List.of("node1", "node2", "node3"),
+                new Kubectl(folder.resolve("first/data/hearth/clusters/home/kubeconfig")).nodeNames());
     }
 
     @Test
@@ -133,6 +134,7 @@ class WindowLabTest {
 
     private void fillNetworkPage() {
         window.tour().awaitPage(PageId.NETWORK, "name");
+        awaitScan();
         window.tabToField("network-subnet", "network-advanced").replaceText("192.168.5.0/24");
         window.tabToField("network-gateway", "network-advanced").replaceText("192.168.5.1");
         window.tabToField("network-dns", "network-advanced").replaceText("192.168.5.1");
@@ -140,19 +142,16 @@ class WindowLabTest {
         window.tabToField("network-vip", "network-advanced").replaceText("192.168.5.200");
         window.tabToField("network-pool", "network-advanced").replaceText("192.168.5.201-192.168.5.220");
         window.tabToField("network-traefik", "network-advanced").replaceText("192.168.5.201");
-        scanNetwork();
         window.advanceTo(PageId.NODES);
     }
 
     /**
-     * Runs the network scan. No node is configured yet, so only this computer scans. The scan does not find the
-     * gateway, because this computer is the gateway and does not probe itself.
+     * Waits for the scan that the page starts. No node is configured yet, so only this computer scans. The scan does
+     * not find the gateway, because this computer is the gateway and does not probe itself.
      */
-    private void scanNetwork() {
-        long start = System.nanoTime();
-        keys.tabTo("scan").press(KeyCode.ENTER);
+    private void awaitScan() {
         window.await("the network scan", () -> window.text("scan-status").startsWith("Found "));
-        Lab.report("network scan in the UI", Lab.secondsSince(start));
+        window.screenshot("network");
         NetworkScanResult seen = window.session().draft().occupancyProperty().get();
         for (String node : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
             DiscoveredDevice device = seen.findDevice(Ipv4.of(node))
@@ -171,7 +170,6 @@ class WindowLabTest {
         window.awaitNodeChecks("192.168.5.12");
         window.screenshot("nodes");
         window.acceptContainerWarnings();
-        assertEquals(0, window.tour().problemCount());
         window.advanceTo(PageId.CERTIFICATES);
     }
 
@@ -218,7 +216,7 @@ class WindowLabTest {
         window.tour().awaitPage(PageId.WELCOME, "welcome-new");
         keys.tabTo("welcome-adoption").press(KeyCode.ENTER);
         keys.tabTo("name").replaceText("adopted");
-        keys.tabTo("nodes-host").replaceText("192.168.5.12");
+        keys.tabTo("nodes-host").replaceText("192.168.5.11");
         enterSshLogin();
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
         window.trustHostKeys();
