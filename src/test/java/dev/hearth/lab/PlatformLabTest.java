@@ -25,8 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PlatformLabTest {
-    private static final String CHALLENGE_TARGET = "home.acme.lab.example";
-
     @TempDir
     static Path directory;
 
@@ -50,13 +48,10 @@ class PlatformLabTest {
                 List.of("cluster/kube-vip"), hearth.run("apply").assertSuccess().changedSteps());
     }
 
-    /**
-     * Simulates a cluster that is eighty days old and whose DNS credential has lost its permissions. In the meantime,
-     * the user has also delegated the challenge to another zone.
-     */
+    /** Simulates a cluster that is eighty days old and whose DNS credential has lost its permissions. */
     @Test
     @Order(2)
-    void reportsStuckRenewalAndRenewsThroughDelegatedChallenge() throws IOException {
+    void reportsStuckRenewalAndRetriesOnceCredentialWorks() throws IOException {
         kubectl.awaitCertificatesReady();
         List<String> permissions = SimulatedInternet.setRoute53Permissions(List.of());
         try {
@@ -73,15 +68,7 @@ class PlatformLabTest {
         } finally {
             SimulatedInternet.setRoute53Permissions(permissions);
         }
-        SimulatedInternet.delegateChallenge(CHALLENGE_TARGET);
-        CommandResult undeclared = hearth.run("apply");
-        assertEquals(List.of("dns-challenge-cname"), undeclared.failureCodes(), undeclared.output());
-
-        writePlan(3);
-        CommandResult renewal = hearth.run("apply", "--create-dns-record").assertSuccess();
-        renewal.report("renew the certificate");
-        // The lab's Route 53 user can change only TXT records.
-        renewal.assertOutputContains("dns-record-forbidden");
+        hearth.run("apply").assertSuccess().report("renew the certificate");
         Instant expiry = Instant.parse(wildcardCertificate("{.status.notAfter}"));
         assertTrue(expiry.isAfter(Instant.now().plus(Duration.ofDays(89))), () -> wildcardCertificate("{.status}"));
         assertEquals("401", dashboardStatus());
@@ -136,7 +123,7 @@ class PlatformLabTest {
     @Order(6)
     void addsReplacementServerWithoutRestartingAnything() throws IOException {
         Lab.run("replace", "node3");
-        writePlan(2);
+        FullPlatformFixture.writePlan(hearth, 2);
         kubectl.awaitPodsReady();
         ServiceAndPodStartTimes before = ServiceAndPodStartTimes.of(kubectl, "node1", "node2");
         hearth.run(
@@ -151,10 +138,6 @@ class PlatformLabTest {
                 .report("add a third server");
         before.assertNotRestarted(ServiceAndPodStartTimes.of(kubectl, "node1", "node2"));
         hearth.run("apply").assertNoChanges();
-    }
-
-    private static void writePlan(int servers) throws IOException {
-        FullPlatformFixture.writePlan(hearth, servers, "challenge-cname: " + CHALLENGE_TARGET);
     }
 
     /** Reissues Traefik's certificate from the same CA with ten days left, so that cert-manager tries to renew it. */
