@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /**
  * Records when systemd services and containers started, in order to detect restarts.
  *
- * @param kubeVipPods tracked separately, because kube-vip exits when it cannot renew its lease for 3 s, which can
- *     happen on a busy host without any action by Hearth
+ * @param kubeVipPods tracked separately, because kube-vip exits when it cannot renew its lease, which can happen on a
+ *     busy host without any action by Hearth
  */
 record ServiceAndPodStartTimes(Map<String, String> servicesAndPods, Map<String, String> kubeVipPods) {
     /** The InvocationID changes on every start. The excluded units start on demand and stop by themselves. */
@@ -24,7 +24,10 @@ record ServiceAndPodStartTimes(Map<String, String> servicesAndPods, Map<String, 
     private static final String POD_TEMPLATE = "jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name}"
             + " {.status.containerStatuses[*].state.running.startedAt}{'\\n'}{end}";
 
-    /** Records the services of the given nodes and all pods of the cluster. */
+    /**
+     * Records the services of the given nodes and all pods but CoreDNS's. Unlike the real k3s, the offline stand-in
+     * resets CoreDNS to one replica whenever a server starts.
+     */
     static ServiceAndPodStartTimes of(Kubectl kubectl, String... nodes) {
         Map<String, String> all = new TreeMap<>();
         Map<String, String> kubeVip = new TreeMap<>();
@@ -34,6 +37,7 @@ record ServiceAndPodStartTimes(Map<String, String> servicesAndPods, Map<String, 
         }
         kubectl.run("get", "pods", "-A", "-o", POD_TEMPLATE)
                 .lines()
+                .filter(line -> !line.startsWith("kube-system/coredns"))
                 .forEach(line -> (line.startsWith("kube-system/kube-vip") ? kubeVip : all).put(firstWord(line), line));
         return new ServiceAndPodStartTimes(all, kubeVip);
     }
