@@ -198,6 +198,19 @@ abstract class AbstractCommandTest {
         return out + "\n" + err;
     }
 
+    int addAgentNode4() {
+        return run(
+                "add-node",
+                plan,
+                "--name",
+                "node4",
+                "--host",
+                "192.168.5.14",
+                "--role",
+                "agent",
+                "--accept-new-host-keys");
+    }
+
     int run(String... args) {
         List<String> allArgs = new ArrayList<>(List.of(args));
         allArgs.addAll(List.of("--secrets", folder.resolve("secrets.yaml").toString()));

@@ -25,19 +25,7 @@ class ChangedNodeIpsIT extends AbstractCommandTest {
     @Test
     void clusterResetRecoversAfterIpAddressesChange() throws Exception {
         startWithCluster(3, "platform");
-        assertEquals(
-                ExitCodes.OK,
-                run(
-                        "add-node",
-                        plan,
-                        "--name",
-                        "node4",
-                        "--host",
-                        "192.168.5.14",
-                        "--role",
-                        "agent",
-                        "--accept-new-host-keys"),
-                this::output);
+        assertEquals(ExitCodes.OK, addAgentNode4(), this::output);
         for (int number = 1; number <= 4; number++) {
             NodeClient shell = shell(number);
             shell.writeFile(

@@ -105,19 +105,7 @@ class K3sSettingsIT extends AbstractCommandTest {
 
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertEquals(
-                ExitCodes.OK,
-                run(
-                        "add-node",
-                        plan,
-                        "--name",
-                        "node4",
-                        "--host",
-                        "192.168.5.14",
-                        "--role",
-                        "agent",
-                        "--accept-new-host-keys"),
-                this::output);
+        assertEquals(ExitCodes.OK, addAgentNode4(), this::output);
         String running = api().nodes().getFirst().kubeletVersion();
         assertEquals(
                 ExitCodes.OK,

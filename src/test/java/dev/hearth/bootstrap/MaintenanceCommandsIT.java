@@ -445,19 +445,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     void addNodeExitsAsFailedWhenJoinCheckCannotRun() throws Exception {
         startWithCluster(1, "control-plane");
         artifactsProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full/cache")));
-        assertEquals(
-                ExitCodes.FAILED,
-                run(
-                        "add-node",
-                        plan,
-                        "--name",
-                        "node4",
-                        "--host",
-                        "192.168.5.14",
-                        "--role",
-                        "agent",
-                        "--accept-new-host-keys"),
-                this::output);
+        assertEquals(ExitCodes.FAILED, addAgentNode4(), this::output);
         assertTrue(err.toString().contains("/full/cache"), this::output);
         assertEquals(1, adapters.planFiles().read(Path.of(plan)).draft().nodes().size());
     }

@@ -322,19 +322,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
     void rejoinsAgentAddedAfterSnapshotAndRestoresServersEvenIfItIsOffline() throws Exception {
         startWithCluster(1, "control-plane");
         String name = takeSnapshot();
-        assertEquals(
-                ExitCodes.OK,
-                run(
-                        "add-node",
-                        plan,
-                        "--name",
-                        "node4",
-                        "--host",
-                        "192.168.5.14",
-                        "--role",
-                        "agent",
-                        "--accept-new-host-keys"),
-                this::output);
+        assertEquals(ExitCodes.OK, addAgentNode4(), this::output);
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertEquals(List.of("node1", "node4"), nodeNames());
         adapters.homelab().setPower("node4", false);
