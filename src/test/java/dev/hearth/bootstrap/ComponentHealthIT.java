@@ -59,7 +59,13 @@ class ComponentHealthIT extends AbstractCommandTest {
     @Test
     void namesEachBrokenComponentAndNoOther() throws Exception {
         startWithCluster(3, "platform");
-        assertStatus(ExitCodes.OK, Map.of(), "3/3 nodes available", "VIP 192.168.5.200 on node", "valid until");
+        assertStatus(
+                ExitCodes.OK,
+                Map.of(),
+                "3 of 3 nodes available",
+                "192.168.5.200 on node",
+                "Valid for 89 more days",
+                "1 of 20 IPs in use");
         assertEquals(7, reportedComponents().size());
         reportedComponents()
                 .forEach(component ->
@@ -111,6 +117,9 @@ class ComponentHealthIT extends AbstractCommandTest {
 
         patch(CertManagerManifests.WILDCARD, Map.of("status", conditions("Ready", "False", "Expired", "it expired")));
         assertStatus(ExitCodes.DEGRADED, Map.of("cert-manager", "degraded wildcard-not-ready"), "(Expired)");
+        patch(CertManagerManifests.WILDCARD, Map.of("status", Map.of("notAfter", "2020-01-02T00:00:00Z")));
+        run("status", plan);
+        assertTrue(output().contains("Expired on 2020-01-02"), this::output);
         restore(healthy);
 
         delete(SPEAKER);
@@ -168,7 +177,7 @@ class ComponentHealthIT extends AbstractCommandTest {
                 ExitCodes.DEGRADED,
                 withoutNode3,
                 "Server node3 is unreachable",
-                "2/3 nodes available",
+                "2 of 3 nodes available",
                 "Deployment coredns has a pod on node3, which is unavailable",
                 "node3 is offline.",
                 "Next: power node3 on.");
@@ -190,7 +199,7 @@ class ComponentHealthIT extends AbstractCommandTest {
         ClusterDraft.Git git = new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "");
         adapters.planFiles().write(draft.withPlatform(draft.platform().withGit(git)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
-        assertStatus(ExitCodes.OK, Map.of(), "6/6 Applications Synced", "1/1 SealedSecrets synced");
+        assertStatus(ExitCodes.OK, Map.of(), "6 of 6 Applications synced", "1 of 1 secret decrypted");
 
         Map<String, Object> error = conditions("ComparisonError", "", "", "Permission denied (publickey)");
         patch(ArgoCdManifests.application("users-own"), Map.of("status", error));
@@ -200,7 +209,7 @@ class ComponentHealthIT extends AbstractCommandTest {
                 Map.of(
                         "status",
                         Map.of("sync", Map.of("status", "OutOfSync"), "health", Map.of("status", "Degraded"))));
-        assertStatus(ExitCodes.OK, Map.of(), "5/7 Applications Synced");
+        assertStatus(ExitCodes.OK, Map.of(), "5 of 7 Applications synced");
 
         patch(traefik, Map.of("status", error));
         assertStatus(

@@ -267,7 +267,11 @@ public enum MessageKey {
     COMPONENT_PODS_READY("ready", "desired"),
     WORKLOAD_WITHOUT_PODS("name"),
     SEALED_SECRETS_SYNCED("synced", "total"),
-    POOL_SIZE("count"),
+    POOL_USAGE("used", "total"),
+    VALID_FOR_DAYS("days"),
+    EXPIRED_ON("date"),
+    LISTENS_ON("address"),
+    ADDRESS_ON_NODE("address", "node"),
     APPLICATIONS_IN_SYNC("synced", "total"),
 
     // Health probes

@@ -22,6 +22,7 @@ import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -104,14 +105,19 @@ public final class CertManagerComponent implements Component {
                         .orElse(""))));
         LocalizableMessage validity = certificate
                 .text("status", "notAfter")
-                .map(notAfter ->
-                        MessageKey.VALID_UNTIL.of(LocalDate.ofInstant(Instant.parse(notAfter), ZoneOffset.UTC)))
+                .map(notAfter -> describeValidity(Instant.parse(notAfter), context.now()))
                 .orElse(LocalizableMessage.EMPTY);
         return new HealthFindings(
                 apex.isPresent() ? MessageKey.APEX_PENDING.of() : validity,
                 problems,
                 true,
                 overdue.isPresent() ? Map.of(ClusterHealth.CertificateKind.WILDCARD, overdue.get()) : Map.of());
+    }
+
+    private static LocalizableMessage describeValidity(Instant notAfter, Instant now) {
+        return notAfter.isAfter(now)
+                ? MessageKey.VALID_FOR_DAYS.of(Duration.between(now, notAfter).toDays())
+                : MessageKey.EXPIRED_ON.of(LocalDate.ofInstant(notAfter, ZoneOffset.UTC));
     }
 
     private static Problem wildcardNotReady(String reason) {

@@ -94,7 +94,7 @@ public final class KubeVipComponent implements Component {
         }
         LocalizableMessage holder = context.api()
                 .leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
-                .map(node -> MessageKey.VIP_HOLDER.of(vip, node))
+                .map(node -> MessageKey.ADDRESS_ON_NODE.of(vip, node))
                 .orElseGet(() -> MessageKey.VIP_REACHABLE.of(vip));
         return HealthFindings.of(holder, List.of());
     }

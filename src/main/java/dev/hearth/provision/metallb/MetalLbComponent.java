@@ -8,6 +8,7 @@ import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -71,10 +72,17 @@ public final class MetalLbComponent implements Component {
             return HealthFindings.NONE;
         }
         List<LiveObject> pools = list(context, "IPAddressPool");
-        long size = pools.stream()
+        List<AddressRange> ranges = pools.stream()
                 .flatMap(pool -> MetalLbManifests.rangesOf(pool.content()).stream())
-                .mapToLong(AddressRange::size)
-                .sum();
+                .toList();
+        long size = ranges.stream().mapToLong(AddressRange::size).sum();
+        // Services can share an IP.
+        long used = context.api().objects().list("v1", "Service", "", "").stream()
+                .flatMap(service -> service.items("status", "loadBalancer", "ingress").stream())
+                .flatMap(ingress -> Ipv4.parse(ingress.textOrEmpty("ip")).stream())
+                .filter(address -> ranges.stream().anyMatch(range -> range.contains(address)))
+                .distinct()
+                .count();
         List<Problem> problems = new ArrayList<>();
         if (pools.isEmpty()) {
             problems.add(Problem.blocking(ProblemCode.METALLB_NOT_CONFIGURED, Map.of("kind", "IPAddressPool")));
@@ -82,7 +90,7 @@ public final class MetalLbComponent implements Component {
                 && list(context, "BGPAdvertisement").isEmpty()) {
             problems.add(Problem.blocking(ProblemCode.METALLB_NOT_CONFIGURED, Map.of("kind", "L2Advertisement")));
         }
-        return HealthFindings.of(MessageKey.POOL_SIZE.of(size), problems);
+        return HealthFindings.of(MessageKey.POOL_USAGE.of(used, size), problems);
     }
 
     private static List<LiveObject> list(HealthContext context, String kind)

@@ -72,7 +72,7 @@ public final class TraefikComponent implements Component {
         }
         String address = context.spec().addresses().traefik().toString();
         if (isIngressReachable(context.spec(), context.network())) {
-            return HealthFindings.of(MessageKey.PORT_OPEN.of(address + ":" + HTTPS_PORT), List.of());
+            return HealthFindings.of(MessageKey.LISTENS_ON.of(address), List.of());
         }
         Optional<LiveObject> service = context.api().objects().get(TraefikManifests.SERVICE);
         if (!context.running()) {
