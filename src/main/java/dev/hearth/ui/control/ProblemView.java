@@ -43,7 +43,9 @@ public final class ProblemView extends HBox {
         plainText.append(title).append('\n').append(body);
         detailsLink = Buttons.link("problem-details", texts.get("problem.details"), this::toggleDetails);
         copyLink = Buttons.link(
-                "problem-copy", texts.get("problem.copy"), () -> CopyableTextField.copy(plainText.toString()));
+                "problem-copy",
+                texts.get(severity == Severity.BLOCKING ? "problem.copy.error" : "problem.copy"),
+                () -> CopyableTextField.copy(plainText.toString()));
         links.getStyleClass().add("h-problem-links");
         links.managedProperty().bind(Bindings.isNotEmpty(links.getChildren()));
         if (severity != Severity.INFO) {

@@ -45,6 +45,7 @@ final class BuildKeyboardTour {
                 "component-k3s", "all-steps", "run-steps-show", "run-log-show", "run-stop", "practice", "menu");
         assertTrue(tour.cardText("k3s").contains("node2 Joining"), tour.cardText("k3s"));
         assertTrue(tour.text("run-remaining").endsWith("min left"), tour.text("run-remaining"));
+        keyboard.tabTo("run-stop");
         app.screenshot("build");
         app.screenshotSmall("run-small");
         visitComponentPane();
@@ -90,6 +91,11 @@ final class BuildKeyboardTour {
         Fx.await("the failure is diagnosed", app::wasDiagnosed);
         app.screenshot("build-failed");
         assertTrue(tour.cardText("k3s").contains("node3 No response"), tour.cardText("k3s"));
+        String problem =
+                Fx.get(() -> app.scene().lookup("#run-problem .h-problem").getAccessibleText());
+        assertTrue(
+                problem.matches("(?s)node3 is unreachable.*The step \".* \\(node3\\)\" failed after \\d+ min.*"),
+                problem);
         tour.assertTabReaches("run-retry", "run-diagnostics");
         tour.toggleFault("node-dies");
         keyboard.tabTo("run-retry").press(KeyCode.ENTER);

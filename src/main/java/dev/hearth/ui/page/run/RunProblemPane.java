@@ -2,7 +2,9 @@
 package dev.hearth.ui.page.run;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.progress.RunNarrator;
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.problem.DurationFormat;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.ProblemText;
@@ -105,12 +107,15 @@ final class RunProblemPane extends VBox {
             return;
         }
         Problem first = problems.getFirst();
-        List<Finding> causes = model.failedStepsProperty().getValue().entrySet().stream()
+        Optional<Integer> failedStep = model.failedStepsProperty().getValue().entrySet().stream()
                 .filter(step -> step.getValue().problem().equals(Optional.of(first)))
-                .findFirst()
-                .map(step -> diagnosis.causesOf(step.getKey()))
-                .orElse(List.of());
-        ProblemView view = createView(first, causes.stream().findFirst());
+                .map(Map.Entry::getKey)
+                .findFirst();
+        List<Finding> causes = failedStep.map(diagnosis::causesOf).orElse(List.of());
+        ProblemView view = createView(
+                first,
+                failedStep.flatMap(this::describeFailedStep),
+                causes.stream().findFirst());
         if (causes.isEmpty() && diagnosisState.getValue().running()) {
             view.withLinks(Labels.singleLine(texts.get("run.cause.diagnosing"), "h-muted", "h-small"));
         }
@@ -148,9 +153,10 @@ final class RunProblemPane extends VBox {
         }
     }
 
-    private ProblemView createView(Problem problem, Optional<Finding> cause) {
+    private ProblemView createView(Problem problem, Optional<String> failedStep, Optional<Finding> cause) {
         ProblemText text = ProblemText.of(problem, texts);
-        String advice = Labels.withFullStop(text.found()) + " " + text.fix();
+        String advice =
+                failedStep.map(step -> step + " ").orElse("") + Labels.withFullStop(text.found()) + "\n" + text.fix();
         ProblemView view = new ProblemView(
                         problem.severity(),
                         title(problem),
@@ -167,6 +173,23 @@ final class RunProblemPane extends VBox {
         return cause.isEmpty() && !text.detail().isEmpty() && UNRECOGNIZED.contains(problem.code())
                 ? view.expanded()
                 : view;
+    }
+
+    /** Names the step and says how long it tried. A failure within the first second needs no such context. */
+    private Optional<String> describeFailedStep(int step) {
+        return model.summaryProperty()
+                .getValue()
+                .flatMap(summary -> summary.run()
+                        .step(step)
+                        .duration()
+                        .filter(duration -> duration.toSeconds() > 0)
+                        .map(duration -> texts.get(
+                                "run.failed-step",
+                                Map.of(
+                                        "step",
+                                        new RunNarrator(summary, texts).stepTitle(step),
+                                        "duration",
+                                        DurationFormat.format(duration)))));
     }
 
     /** Returns the title with the node's name in place of its address, which the body still gives. */
