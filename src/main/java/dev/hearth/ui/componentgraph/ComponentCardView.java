@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
-import javafx.geometry.HPos;
-import javafx.geometry.Orientation;
 import javafx.geometry.Pos;
-import javafx.geometry.VPos;
 import javafx.scene.AccessibleAction;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
@@ -34,6 +31,8 @@ final class ComponentCardView extends VBox {
 
     /** The number of lines for nodes that fit beside two rows of cards. */
     private static final int MAX_NODE_LINES = 6;
+    /** The width of a node's icon, so that a wrapped note starts below the name. */
+    private static final double NODE_NOTE_INDENT = 20;
 
     private final Texts texts;
     private final Runnable onActivate;
@@ -41,7 +40,9 @@ final class ComponentCardView extends VBox {
     private final Label position;
     private final Label status = Tone.createLabel("component-status");
     private final Label sentence = Labels.wrapping("", "component-note");
-    private final Label footer = Labels.wrapping("", "component-note", "component-footer");
+    private final Label version = Labels.wrapping("", "component-note", "component-footer");
+    private final Label link = Labels.wrapping("", "component-note", "component-link");
+    private final SplitLine footer = new SplitLine(version, link, 0);
     private final ProgressBar progress = new ProgressBar(0);
     private final VBox nodes = new VBox();
     private List<GraphCard.NodeRow> shownNodes = List.of();
@@ -91,13 +92,14 @@ final class ComponentCardView extends VBox {
         card.tone().show(status, card.status());
         pseudoClassStateChanged(ACTIVE, card.progress().isPresent());
         sentence.setText(card.sentence());
-        footer.setText(card.footer());
+        version.setText(card.footer());
+        link.setText(card.link());
         footer.setVisible(card.progress().isEmpty() && !card.footer().isEmpty());
         progress.setVisible(card.progress().isPresent());
         progress.setProgress(card.progress().orElse(0));
         nodes.setVisible(!card.nodes().isEmpty());
         setAccessibleText(Stream.concat(
-                        Stream.of(name.getText(), card.status(), card.sentence(), card.footer()),
+                        Stream.of(name.getText(), card.status(), card.sentence(), card.footer(), card.link()),
                         card.nodes().stream().map(node -> node.name() + " " + node.note()))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", ")));
@@ -124,7 +126,8 @@ final class ComponentCardView extends VBox {
                         }))
                         .limit(MAX_NODE_LINES - 1)
                         .toList();
-        nodes.getChildren().setAll(listed.stream().map(NodeLine::new).toList());
+        nodes.getChildren()
+                .setAll(listed.stream().map(ComponentCardView::nodeLine).toList());
         if (listed.size() < shownNodes.size()) {
             String count = String.valueOf(shownNodes.size() - listed.size());
             nodes.getChildren()
@@ -132,51 +135,10 @@ final class ComponentCardView extends VBox {
         }
     }
 
-    /** A node's name with its note at the right edge, or below it if the card is too narrow for both. */
-    private static final class NodeLine extends Region {
-        private static final double GAP = 6;
-        private static final double INDENT = 20;
-
-        private final Label name = Tone.createLabel("component-node");
-        private final Label note;
-
-        NodeLine(GraphCard.NodeRow node) {
-            node.tone().show(name, node.name());
-            note = Labels.wrapping(node.note(), "component-note");
-            getChildren().addAll(name, note);
-        }
-
-        private boolean fitsOneLine(double width) {
-            return width < 0 || snapSizeX(name.prefWidth(-1)) + GAP + snapSizeX(note.prefWidth(-1)) <= width;
-        }
-
-        @Override
-        public Orientation getContentBias() {
-            return Orientation.HORIZONTAL;
-        }
-
-        @Override
-        protected double computeMinHeight(double width) {
-            return computePrefHeight(width);
-        }
-
-        @Override
-        protected double computePrefHeight(double width) {
-            return snapSizeY(name.prefHeight(width))
-                    + (fitsOneLine(width) ? 0 : snapSizeY(note.prefHeight(width - INDENT)));
-        }
-
-        @Override
-        protected void layoutChildren() {
-            double width = getWidth();
-            double first = snapSizeY(name.prefHeight(width));
-            layoutInArea(name, 0, 0, width, first, 0, HPos.LEFT, VPos.CENTER);
-            if (fitsOneLine(width)) {
-                layoutInArea(note, 0, 0, width, first, 0, HPos.RIGHT, VPos.CENTER);
-            } else {
-                layoutInArea(note, INDENT, first, width - INDENT, getHeight() - first, 0, HPos.LEFT, VPos.TOP);
-            }
-        }
+    private static Node nodeLine(GraphCard.NodeRow node) {
+        Label name = Tone.createLabel("component-node");
+        node.tone().show(name, node.name());
+        return new SplitLine(name, Labels.wrapping(node.note(), "component-note"), NODE_NOTE_INDENT);
     }
 
     void setSelected(boolean value) {

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param status one or two words, such as Installed or Degraded
  * @param sentence what the component is doing or has achieved; may be empty
  * @param footer the version and duration; may be empty
+ * @param link what a click on the card shows, at the end of the footer; may be empty
  * @param progress from 0 to 1, present only on the one active card, where it replaces the footer
  * @param nodes the cluster's nodes for k3s, otherwise empty
  * @param metDependencies components that already provide what this one needs, although they are not finished
@@ -23,6 +24,7 @@ public record GraphCard(
         String status,
         String sentence,
         String footer,
+        String link,
         OptionalDouble progress,
         List<NodeRow> nodes,
         Set<ComponentId> metDependencies) {
@@ -34,7 +36,7 @@ public record GraphCard(
 
     /** Creates a short card for a component that no run is working on. */
     public GraphCard(ComponentInfo info, Tone tone, String status, String sentence, List<NodeRow> nodes) {
-        this(info, tone, status, sentence, "", OptionalDouble.empty(), nodes, Set.of());
+        this(info, tone, status, sentence, "", "", OptionalDouble.empty(), nodes, Set.of());
     }
 
     public ComponentId id() {

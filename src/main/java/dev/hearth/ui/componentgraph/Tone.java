@@ -13,7 +13,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public enum Tone {
     /** Not started. A card has a dashed outline. */
     WAITING(Icon.PENDING),
-    PLANNED(Icon.ADD),
+    PLANNED(Icon.PLANNED),
     UNKNOWN(Icon.NOT_CHECKED),
     STOPPED(Icon.CANCELLED),
     BUSY(Icon.RUNNING),

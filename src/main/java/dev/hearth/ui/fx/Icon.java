@@ -73,6 +73,7 @@ public enum Icon {
     SAVE(MaterialDesignC.CONTENT_SAVE_OUTLINE),
     SCRIPT(MaterialDesignC.CONSOLE),
     ADD(MaterialDesignP.PLUS),
+    PLANNED(MaterialDesignP.PLUS_CIRCLE_OUTLINE),
     REMOVE(MaterialDesignM.MINUS),
     DELETE(MaterialDesignD.DELETE_OUTLINE),
     OPEN(MaterialDesignF.FOLDER_OPEN),

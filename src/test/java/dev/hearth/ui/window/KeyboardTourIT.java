@@ -219,6 +219,7 @@ class KeyboardTourIT {
         Fx.await(
                 "the checks have passed",
                 () -> app.window().session().nodes().preflight().hasPassed());
+        keyboard.tabTo("ssh-user").press(KeyCode.END);
         app.screenshot("nodes");
         app.screenshotSmall("nodes-small");
         keyboard.tabTo("next").press(KeyCode.ENTER);
@@ -324,7 +325,9 @@ class KeyboardTourIT {
         awaitDryRun();
         app.screenshot("review");
         app.screenshotSmall("review-small");
-        assertTrue(tour.cardText("traefik").startsWith("Traefik, Will install, v"), tour.cardText("traefik"));
+        assertTrue(
+                tour.cardText("traefik").matches("Traefik, Will install, Serves HTTPS.*, v[\\d.]+, \\d+ changes"),
+                tour.cardText("traefik"));
         assertTabReachesFrameAnd(
                 "review-refresh",
                 "review-edit-git",

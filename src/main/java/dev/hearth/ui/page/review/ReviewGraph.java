@@ -82,9 +82,9 @@ final class ReviewGraph extends StackPane {
                 info,
                 outlook.tone,
                 texts.get("review.card." + EnumIds.of(outlook)),
+                texts.has("purpose." + info.id()) ? texts.get("purpose." + info.id()) : "",
                 info.version().matches("\\d.*") ? "v" + info.version() : info.version(),
-                // A blank footer keeps the cards at their final height while the dry run is in progress.
-                count == 0 ? " " : texts.get("review.summary", Map.of("count", count)),
+                count == 0 ? "" : texts.get("review.summary", Map.of("count", count)),
                 OptionalDouble.empty(),
                 nodes,
                 Set.of());

@@ -6,6 +6,7 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.Labels;
 import java.util.Map;
 import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -38,10 +39,11 @@ final class SettingsCards extends HBox {
         Button edit = Buttons.link("review-edit-" + id, texts.get("review.edit"), () -> model.edit(topic.page()));
         Buttons.withHelp(edit, texts.get("review.go", Map.of("page", texts.get("page." + id + ".title"))));
         edit.setAccessibleText(edit.getText() + ": " + title);
-        HBox header = new HBox(6, Labels.wrapping(title, "h-strong"), Labels.spacer(), edit);
+        HBox header = new HBox(6, Labels.wrapping(title, "h-title"), Labels.spacer(), edit);
+        header.setAlignment(Pos.CENTER_LEFT);
         VBox.setMargin(header, new Insets(0, 0, 3, 0));
         VBox card = new VBox(2, header);
-        topic.lines().forEach(line -> card.getChildren().add(Labels.wrapping(line, "h-small", "h-muted")));
+        topic.lines().forEach(line -> card.getChildren().add(Labels.wrapping(line, "review-setting", "h-muted")));
         card.setId("review-" + id);
         card.getStyleClass().addAll("h-card", "review-topic");
         // Equal preferred widths that exceed the space shrink to equal widths.

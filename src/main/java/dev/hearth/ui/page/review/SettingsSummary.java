@@ -77,7 +77,9 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
         } else {
             lines.add(texts.get("input.certificates.provider.private-ca"));
         }
-        if (!platform.services().isEmpty()) {
+        if (platform.services().isEmpty()) {
+            lines.add(line("renewed", ""));
+        } else {
             lines.add(line(
                     "services",
                     platform.services().stream().map(ExternalServiceSpec::name).collect(Collectors.joining(", "))));
@@ -90,9 +92,8 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
                 switch (platform.git()) {
                     case GitTarget.None _ -> List.of(line("no-repository", ""));
                     case GitTarget.Folder folder -> List.of(folder.path(), line("folder", ""));
-                    case GitTarget.Ssh ssh -> remote(ssh.host(), ssh.url(), ssh.branch(), ssh.readCredential() != null);
-                    case GitTarget.Https https ->
-                        remote(https.host(), https.url(), https.branch(), https.readCredential() != null);
+                    case GitTarget.Ssh ssh -> remote(ssh.url(), ssh.branch(), ssh.readCredential() != null);
+                    case GitTarget.Https https -> remote(https.url(), https.branch(), https.readCredential() != null);
                 });
         lines.add(line("kit", platform.recovery().file()));
         Optional.ofNullable(platform.recovery().restore()).ifPresent(kit -> lines.add(line("restore", kit)));
@@ -107,9 +108,8 @@ record SettingsSummary(ClusterSpec spec, Texts texts) {
         return url.replaceFirst("^([a-z]+://[^/]*/|[^/:]*:)", "");
     }
 
-    private List<String> remote(String host, String url, String branch, boolean hasReadCredential) {
+    private List<String> remote(String url, String branch, boolean hasReadCredential) {
         return List.of(
-                host,
                 repositoryPath(url) + ", " + (branch.isEmpty() ? line("default-branch", "") : branch),
                 line(hasReadCredential ? "read-credential" : "write-credential", ""));
     }

@@ -45,6 +45,7 @@ final class RunCards {
                 narrator.texts().get(state.textKey()),
                 narrator.sentence(section),
                 section.version() + (timed ? " · " + PlanLabels.formatDuration(summary.elapsed(section)) : ""),
+                "",
                 active ? OptionalDouble.of(summary.fraction(section.foregroundSteps())) : OptionalDouble.empty(),
                 nodes.stream()
                         .map(node -> new GraphCard.NodeRow(

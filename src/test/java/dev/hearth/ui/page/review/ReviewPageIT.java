@@ -132,7 +132,7 @@ class ReviewPageIT {
                 .mapToInt(
                         info -> state.dryRun().ofComponent(prepared, info.id()).count())
                 .sum();
-        assertTrue(text("#review-changes-show").startsWith("All changes (" + onCards + " in the components, "));
+        assertTrue(text("#review-changes-show").startsWith("Show " + onCards + " changes and "));
         Fx.run(() -> ((ButtonBase) node("#review-changes-show")).fire());
         Screenshots.takeInBothThemes(stage, "review-changes", theme -> {});
         assertEquals(
