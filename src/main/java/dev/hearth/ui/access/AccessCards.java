@@ -224,7 +224,7 @@ public final class AccessCards {
             }));
             row.addDetails(pane);
             watch(password.stateProperty(), state -> {
-                pane.show(state, row::focusDetailsLink);
+                pane.show(state, row::focusExpandButton);
                 copy.setVisible(state.isStored());
             });
         });

@@ -4,6 +4,7 @@ package dev.hearth.ui.access;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.ExpandButton;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ProblemView;
 import dev.hearth.ui.fx.Icon;
@@ -24,15 +25,16 @@ final class ChecklistRow extends VBox {
     private final Texts texts;
     private final StackPane mark = new StackPane();
     private final Label title;
-    private final Label sentence = Labels.wrapping("", "h-muted", "checklist-sentence");
+    private final Label sentence = Labels.wrapping("", "h-muted");
     private final HBox actions = new HBox(10);
     private final VBox problems = new VBox(6);
     private final VBox details = new VBox(8);
+    private final ExpandButton expand;
 
     ChecklistRow(String id, String title, Texts texts) {
         super(8);
         this.texts = texts;
-        this.title = Labels.wrapping(title, "h-strong");
+        this.title = Labels.wrapping(title, "h-title");
         setId(id);
         getStyleClass().add("checklist-row");
         sentence.setId(id + "-text");
@@ -42,13 +44,15 @@ final class ChecklistRow extends VBox {
         HBox.setHgrow(text, Priority.ALWAYS);
         actions.setAlignment(Pos.CENTER_RIGHT);
         actions.setMinWidth(USE_PREF_SIZE);
-        HBox line = new HBox(14, mark, text, actions);
+        String detailsName = texts.get("done.details") + ": " + title;
+        expand = new ExpandButton(id + "-more", detailsName, detailsName, false, details);
+        // An item without details keeps the button's space, so that the other buttons line up.
+        expand.setVisible(false);
+        HBox line = new HBox(14, mark, text, actions, expand);
         line.setAlignment(Pos.CENTER_LEFT);
-        for (VBox part : List.of(problems, details)) {
-            part.getStyleClass().add("checklist-details");
-            part.managedProperty().bind(part.visibleProperty());
-            part.setVisible(false);
-        }
+        problems.managedProperty().bind(problems.visibleProperty());
+        problems.setVisible(false);
+        List.of(problems, details).forEach(part -> part.getStyleClass().add("checklist-details"));
         getChildren().addAll(line, problems, details);
     }
 
@@ -72,16 +76,13 @@ final class ChecklistRow extends VBox {
         return button;
     }
 
-    void focusDetailsLink() {
-        actions.getChildren().getFirst().requestFocus();
+    void focusExpandButton() {
+        expand.requestFocus();
     }
 
-    /** Adds a link that expands the given content. */
+    /** Adds content that is shown when the item is expanded. */
     void addDetails(Node... content) {
         details.getChildren().addAll(content);
-        Button link = Buttons.link(
-                getId() + "-more", texts.get("done.details"), () -> details.setVisible(!details.isVisible()));
-        link.setAccessibleText(link.getText() + ": " + title.getText());
-        actions.getChildren().addFirst(link);
+        expand.setVisible(true);
     }
 }

@@ -13,6 +13,7 @@ import javafx.scene.layout.VBox;
 public final class PageHeader extends HBox {
     private final Label title;
     private final Label lead;
+    private final HBox leadLine;
 
     public PageHeader(String title, String lead) {
         super(10);
@@ -20,7 +21,9 @@ public final class PageHeader extends HBox {
         this.lead = Labels.wrapping(lead, "h-muted");
         this.title.setId("page-title");
         this.lead.setId("page-lead");
-        VBox labels = new VBox(1, this.title, this.lead);
+        leadLine = new HBox(6, this.lead);
+        leadLine.setAlignment(Pos.CENTER_LEFT);
+        VBox labels = new VBox(1, this.title, leadLine);
         setHgrow(labels, Priority.ALWAYS);
         setAlignment(Pos.CENTER_LEFT);
         setMinHeight(USE_PREF_SIZE);
@@ -35,6 +38,12 @@ public final class PageHeader extends HBox {
             }
             getChildren().add(action);
         }
+        return this;
+    }
+
+    /** Adds a link that continues the lead sentence. */
+    public PageHeader withLink(Node link) {
+        leadLine.getChildren().add(link);
         return this;
     }
 

@@ -62,8 +62,9 @@ final class FooterView extends HBox {
         boolean shown = current != PageId.WELCOME && current != PageId.CLUSTER;
         setVisible(shown);
         setManaged(shown);
-        back.setVisible(
-                model.currentPage().isWizardStep() && pageEnd.getChildren().isEmpty());
+        back.setVisible(model.currentPage().isWizardStep()
+                && current != PageId.DONE
+                && pageEnd.getChildren().isEmpty());
         back.setManaged(back.isVisible());
         PageModel page = model.currentPage();
         // The Build page shows its problem above the graph.

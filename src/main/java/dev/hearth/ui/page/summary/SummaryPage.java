@@ -63,7 +63,7 @@ public final class SummaryPage implements WizardPage {
                                 ? Icon.OK.create("h-done", "done-sign")
                                 : Icon.WARNING.create("h-warn", "done-sign"));
         header.title().setGraphicTextGap(8);
-        header.withActions(Buttons.link(
+        header.withLink(Buttons.link(
                 "done-checks-show",
                 texts.get("done.checks"),
                 () -> view.show(DetailsDialog.of(
