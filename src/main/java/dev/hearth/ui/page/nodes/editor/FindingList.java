@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -89,8 +90,12 @@ final class FindingList extends VBox {
                 texts.get("preflight.details.hide"),
                 true,
                 details);
+        detailsToggle.managedProperty().bind(detailsToggle.visibleProperty());
+        detailsToggle.getStyleClass().add("h-link");
+        detailsToggle.setContentDisplay(ContentDisplay.RIGHT);
+        detailsToggle.setGraphicTextGap(2);
         detailsToggle.expandedProperty().subscribe((_, _) -> showDetails());
-        HBox line = new HBox(12, status, checkAgain, detailsToggle);
+        HBox line = new HBox(16, status, detailsToggle, checkAgain);
         line.setAlignment(Pos.CENTER_LEFT);
         summary = new VBox(8, line, details);
     }
