@@ -59,9 +59,13 @@ public final class ClusterScopedAdapters {
                 adapters.nodeAccess().hosts(),
                 adapters.apis().scaledBy(spec.timeoutScale()),
                 adapters.artifacts(spec.name()),
-                adapters.network(),
+                network(spec),
                 adapters.kubeconfigs(),
                 kubeconfig(spec.name()));
+    }
+
+    private LocalNetwork network(ClusterSpec spec) {
+        return new ScaledLocalNetwork(adapters.network(), spec.timeoutScale());
     }
 
     /** Like {@link #forSteps}, after verifying that the nodes of the plan belong to this cluster. */
@@ -133,7 +137,7 @@ public final class ClusterScopedAdapters {
                         Stream.of(spec.addresses().vip()),
                         spec.servers().stream().map(NodeSpec::address))
                 .toList()) {
-            if (adapters.network()
+            if (network(spec)
                             .probeTcp(address, ApiServerEndpoint.PORT, CONNECT_TIMEOUT)
                             .state()
                     == LocalNetwork.TcpProbeResult.State.OPEN) {

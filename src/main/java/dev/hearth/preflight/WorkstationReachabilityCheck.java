@@ -49,7 +49,10 @@ record WorkstationReachabilityCheck(LocalNetwork network) {
     }
 
     private Optional<String> findTimedOutEndpoint(SurveyedNode node) throws InterruptedException {
-        TcpProbeResult result = network.probeTcp(node.node().address(), ApiServerEndpoint.PORT, TIMEOUT);
+        TcpProbeResult result = network.probeTcp(
+                node.node().address(),
+                ApiServerEndpoint.PORT,
+                node.node().access().timeoutScale().apply(TIMEOUT));
         return result.state() == TcpProbeResult.State.NO_RESPONSE
                 ? Optional.of(node.node().address() + ":" + ApiServerEndpoint.PORT)
                 : Optional.empty();

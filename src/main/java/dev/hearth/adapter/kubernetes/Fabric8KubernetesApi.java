@@ -128,7 +128,7 @@ final class Fabric8KubernetesApi implements KubernetesApi {
 
     @Override
     public NodeWatch watchNodes(Consumer<NodeWatch.Snapshot> listener) {
-        Fabric8NodeWatch watch = new Fabric8NodeWatch(client, errorMapper, listener);
+        Fabric8NodeWatch watch = new Fabric8NodeWatch(client, errorMapper, scale, listener);
         watches.removeIf(Fabric8NodeWatch::isClosed);
         watches.add(watch);
         watch.start();

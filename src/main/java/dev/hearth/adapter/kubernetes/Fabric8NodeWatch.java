@@ -2,6 +2,7 @@
 package dev.hearth.adapter.kubernetes;
 
 import dev.hearth.adapter.TimeLimiter;
+import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.NodeWatch;
@@ -40,14 +41,17 @@ final class Fabric8NodeWatch implements NodeWatch {
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(5);
     private final KubernetesClient client;
     private final ApiErrorMapper errorMapper;
+    private final TimeoutScale scale;
     private final Consumer<Snapshot> listener;
     private final Thread thread;
     private volatile boolean closed;
     private @Nullable Snapshot lastSnapshot;
 
-    Fabric8NodeWatch(KubernetesClient client, ApiErrorMapper errorMapper, Consumer<Snapshot> listener) {
+    Fabric8NodeWatch(
+            KubernetesClient client, ApiErrorMapper errorMapper, TimeoutScale scale, Consumer<Snapshot> listener) {
         this.client = client;
         this.errorMapper = errorMapper;
+        this.scale = scale;
         this.listener = listener;
         this.thread = Thread.ofVirtual().name("nodes-watch").unstarted(this::watchLoop);
     }
@@ -79,7 +83,7 @@ final class Fabric8NodeWatch implements NodeWatch {
         try {
             informer.exceptionHandler((started, thrown) -> started);
             informer.addEventHandler(new ChangeHandler(() -> publish(informer)));
-            informer.start().toCompletableFuture().get(LIST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            informer.start().toCompletableFuture().get(scale.apply(LIST_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
             publish(informer);
             do {
                 Thread.sleep(LIVENESS_INTERVAL);
@@ -89,7 +93,8 @@ final class Fabric8NodeWatch implements NodeWatch {
             publishUnreachable(errorMapper.toProblem(e, "nodes"));
             return false;
         } catch (TimeoutException e) {
-            publishUnreachable(errorMapper.notReady("nodes: " + LIST_TIMEOUT.toSeconds() + " s"));
+            publishUnreachable(
+                    errorMapper.notReady("nodes: " + scale.apply(LIST_TIMEOUT).toSeconds() + " s"));
             return false;
         } finally {
             informer.stop();
@@ -99,7 +104,7 @@ final class Fabric8NodeWatch implements NodeWatch {
     /** Any HTTP response counts, because a busy server is still reachable. */
     private boolean isServerResponding() throws InterruptedException {
         try {
-            return TimeLimiter.call(LIVENESS_TIMEOUT, () -> {
+            return TimeLimiter.call(scale.apply(LIVENESS_TIMEOUT), () -> {
                 try {
                     client.raw("/livez");
                     return true;

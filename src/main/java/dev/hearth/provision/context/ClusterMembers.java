@@ -4,7 +4,6 @@ package dev.hearth.provision.context;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.cluster.TimeoutScale;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
@@ -56,8 +55,7 @@ public record ClusterMembers(List<KubernetesNode> all, Set<String> unreachable, 
             throws ProblemException, InterruptedException {
         List<KubernetesNode> servers =
                 nodes.stream().filter(ClusterMembers::hasEtcdRole).toList();
-        List<Boolean> reachable = Parallel.map(
-                servers, server -> isReachable(server, target.access().timeoutScale(), ports));
+        List<Boolean> reachable = Parallel.map(servers, server -> isReachable(server, ports));
         Set<String> unreachable = IntStream.range(0, servers.size())
                 .filter(i -> !reachable.get(i))
                 .mapToObj(i -> servers.get(i).name())
@@ -78,13 +76,12 @@ public record ClusterMembers(List<KubernetesNode> all, Set<String> unreachable, 
                 "");
     }
 
-    private static boolean isReachable(KubernetesNode server, TimeoutScale scale, StepPorts ports)
-            throws InterruptedException {
+    private static boolean isReachable(KubernetesNode server, StepPorts ports) throws InterruptedException {
         try {
             Optional<Ipv4> address = server.internalIps().stream().findFirst().flatMap(Ipv4::parse);
             return address.isPresent()
                     && ports.network()
-                            .pingApi(address.get(), scale.apply(TIMEOUT))
+                            .pingApi(address.get(), TIMEOUT)
                             .filter(LocalNetwork.ApiPingResult::pong)
                             .isPresent();
         } catch (ProblemException e) {

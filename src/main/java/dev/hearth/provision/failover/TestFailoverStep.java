@@ -129,7 +129,7 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
      */
     private void awaitHealthy(StepContext context) throws ProblemException, InterruptedException {
         LocalizableMessage degradation = describeDegradation(context);
-        for (Duration deadline = context.elapsed().plus(TIMEOUT);
+        for (Duration deadline = context.elapsed().plus(context.scaleTimeout(TIMEOUT));
                 !degradation.isEmpty();
                 degradation = describeDegradation(context)) {
             if (context.elapsed().compareTo(deadline) > 0) {
@@ -207,6 +207,7 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
         Duration lease = Duration.ofSeconds(
                         EtcdTiming.of(spec, context).kubeVip().leaseSeconds())
                 .plus(TAKEOVER_DELAY);
+        Duration timeout = context.scaleTimeout(TIMEOUT);
         boolean moved = false;
         Duration nextDeletion = DELETION_INTERVAL;
         while (!outage.respondsSteadily() || context.elapsed().minus(start).compareTo(lease) < 0) {
@@ -217,13 +218,13 @@ record TestFailoverStep(ClusterSpec spec, StepPorts ports) implements Step {
                 nextDeletion = elapsed.plus(DELETION_INTERVAL);
             }
             context.reportProgress(
-                    (double) elapsed.toMillis() / TIMEOUT.toMillis(),
+                    (double) elapsed.toMillis() / timeout.toMillis(),
                     (responded ? MessageKey.VIP_REACHABLE : MessageKey.UNREACHABLE)
                             .of(spec.addresses().vip()));
-            if (elapsed.compareTo(TIMEOUT) > 0) {
+            if (elapsed.compareTo(timeout) > 0) {
                 throw Problem.blocking(ProblemCode.DRILL_VIP_SILENT)
                         .withArg("vip", spec.addresses().vip())
-                        .withArg("seconds", TIMEOUT.toSeconds())
+                        .withArg("seconds", timeout.toSeconds())
                         .asException();
             }
         }

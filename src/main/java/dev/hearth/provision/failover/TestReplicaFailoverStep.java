@@ -99,7 +99,7 @@ final class TestReplicaFailoverStep implements Step {
         DowntimeMeter meter = new DowntimeMeter(request, context);
         Duration start = context.elapsed();
         for (Duration elapsed = Duration.ZERO;
-                elapsed.compareTo(TIMEOUT) < 0;
+                elapsed.compareTo(context.scaleTimeout(TIMEOUT)) < 0;
                 elapsed = context.elapsed().minus(start)) {
             meter.poll();
             if (meter.respondsSteadily()

@@ -410,7 +410,7 @@ public final class ClusterHealthCheck {
     private boolean pingVip() throws InterruptedException {
         try {
             return ports.network()
-                    .pingApi(spec.addresses().vip(), spec.timeoutScale().apply(PING_TIMEOUT))
+                    .pingApi(spec.addresses().vip(), PING_TIMEOUT)
                     .filter(LocalNetwork.ApiPingResult::pong)
                     .isPresent();
         } catch (ProblemException e) {

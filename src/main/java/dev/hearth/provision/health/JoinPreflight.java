@@ -112,7 +112,7 @@ public final class JoinPreflight {
     private void checkVipSan(LocalNetwork network) throws ProblemException, InterruptedException {
         String vip = spec.addresses().vip().toString();
         Optional<LocalNetwork.ApiPingResult> response =
-                network.pingApi(spec.addresses().vip(), spec.timeoutScale().apply(TIMEOUT));
+                network.pingApi(spec.addresses().vip(), TIMEOUT);
         if (response.isPresent() && !response.get().sans().contains(vip)) {
             addFailure(
                     "add.san",

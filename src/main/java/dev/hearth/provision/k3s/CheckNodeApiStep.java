@@ -49,7 +49,7 @@ record CheckNodeApiStep(ClusterSpec spec, NodeSpec node, StepPorts ports) implem
         Ipv4 address = node.address();
         for (Duration timeout : TIMEOUTS) {
             if (ports.network()
-                    .pingApi(address, context.scaleTimeout(timeout))
+                    .pingApi(address, timeout)
                     .filter(LocalNetwork.ApiPingResult::pong)
                     .isPresent()) {
                 return new ProbeResult.Satisfied(

@@ -116,7 +116,7 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         }
         if (node.role() == NodeRole.SERVER
                 && ports.network()
-                        .pingApi(node.address(), node.access().timeoutScale().apply(TIMEOUT))
+                        .pingApi(node.address(), TIMEOUT)
                         .filter(LocalNetwork.ApiPingResult::pong)
                         .isEmpty()) {
             return Optional.of(MessageKey.UNREACHABLE.of(ApiServerEndpoint.url(node.address()) + "/ping"));

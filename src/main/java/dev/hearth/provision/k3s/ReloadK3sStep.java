@@ -186,7 +186,7 @@ final class ReloadK3sStep implements Step {
         // The certificate has the user's SANs in a normalized form. The running flags are compared for those.
         missing.removeAll(node.k3s().options().getOrDefault("tls-san", List.of()));
         ports.network()
-                .pingApi(node.address(), node.access().timeoutScale().apply(TIMEOUT))
+                .pingApi(node.address(), TIMEOUT)
                 .ifPresentOrElse(response -> missing.removeAll(response.sans()), missing::clear);
         return missing.isEmpty() ? Optional.empty() : Optional.of(MessageKey.MISSING_SAN.of(missing));
     }

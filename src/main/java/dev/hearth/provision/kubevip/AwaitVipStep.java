@@ -51,8 +51,7 @@ public record AwaitVipStep(ClusterSpec spec, StepPorts ports) implements ReadOnl
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 vip = spec.addresses().vip();
-        Optional<LocalNetwork.ApiPingResult> response =
-                ports.network().pingApi(vip, context.scaleTimeout(Duration.ofSeconds(2)));
+        Optional<LocalNetwork.ApiPingResult> response = ports.network().pingApi(vip, Duration.ofSeconds(2));
         if (response.isEmpty() || !response.get().pong()) {
             return diagnoseUnreachable(
                     LocalizableMessage.list(

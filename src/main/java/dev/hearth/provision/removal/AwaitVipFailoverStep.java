@@ -46,7 +46,7 @@ record AwaitVipFailoverStep(ClusterSpec remaining, NodeSpec departing, StepPorts
                         api -> api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE))
                 .orElse("?");
         boolean reachable = ports.network()
-                .pingApi(vip, context.scaleTimeout(Duration.ofSeconds(2)))
+                .pingApi(vip, Duration.ofSeconds(2))
                 .filter(LocalNetwork.ApiPingResult::pong)
                 .isPresent();
         return reachable

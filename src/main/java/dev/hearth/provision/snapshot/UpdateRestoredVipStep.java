@@ -53,7 +53,7 @@ record UpdateRestoredVipStep(ClusterSpec spec, StepPorts ports) implements Step 
         boolean unreachable = context.wasApplied()
                 && result instanceof ProbeResult.Satisfied
                 && ports.network()
-                        .pingApi(spec.addresses().vip(), spec.timeoutScale().apply(TIMEOUT))
+                        .pingApi(spec.addresses().vip(), TIMEOUT)
                         .filter(LocalNetwork.ApiPingResult::pong)
                         .isEmpty();
         return unreachable
