@@ -285,7 +285,7 @@ class PreflightLabTest {
                 "iptables -A INPUT -s 192.168.5.13 -p udp -m length --length 1300: -j DROP",
                 "large packets from node3 are dropped");
         lab.plant("node3", "ip link set eth0 mtu 1450", "MTU mismatch between nodes", "node3=1450");
-        lab.plant("node3", "start firewalld sleep 600", "Active firewall: firewalld");
+        lab.plant("node3", "start firewalld sleep 600", "firewalld can block traffic");
         assertPrintedOnce("MTU mismatch between nodes", lab.assertRefused(REFUSED));
     }
 

@@ -251,7 +251,10 @@ final class FindingList extends VBox {
                 text.title(),
                 Labels.withFullStop(text.found())
                         + (text.found().contains("\n") ? "\n" : " ")
-                        + (fixable ? texts.get("preflight.fixable") : fixText(problem, text)),
+                        + (fixable
+                                ? texts.get("preflight.fixable."
+                                        + EnumIds.of(group.offers().getFirst().remediation()))
+                                : fixText(problem, text)),
                 texts);
         List<Node> links = new ArrayList<>();
         if (fixable) {
@@ -311,9 +314,9 @@ final class FindingList extends VBox {
         view.withExplanation(text.why());
         group.consequences().stream()
                 .flatMap(finding -> Stream.ofNullable(finding.problem()))
-                .map(problem -> texts.get(
-                        "preflight.consequence",
-                        Map.of("title", ProblemText.of(problem, texts).title())))
+                .map(problem -> ProblemText.of(problem, texts))
+                .map(consequence -> texts.get("preflight.consequence", Map.of("title", consequence.title())) + ". "
+                        + Labels.withFullStop(consequence.found()))
                 .distinct()
                 .forEach(view::withExplanation);
         for (RemediationOffer offer : group.offers()) {

@@ -34,13 +34,14 @@ public record CheckStatus(Kind kind, int count) {
      * Summarizes a finished check.
      *
      * @param findings all findings on the node
-     * @param unresolved those of them that prevent the build
+     * @param unresolved the groups of findings, on any node, that prevent the build
      */
-    static CheckStatus of(List<Finding> findings, List<Finding> unresolved) {
-        List<Finding> causes = unresolved.stream()
-                .filter(finding -> !finding.followsFromAny(unresolved))
+    static CheckStatus of(List<Finding> findings, List<FindingGroup> unresolved) {
+        List<FindingGroup> causes = unresolved.stream()
+                .filter(group -> group.findings().stream().anyMatch(findings::contains))
                 .toList();
         List<Problem> problems = causes.stream()
+                .flatMap(group -> group.findings().stream().filter(findings::contains))
                 .flatMap(finding -> Stream.ofNullable(finding.problem()))
                 .toList();
         if (problems.stream().anyMatch(problem -> problem.code() == ProblemCode.SSH_HOST_KEY_UNKNOWN)) {
@@ -51,7 +52,7 @@ public record CheckStatus(Kind kind, int count) {
             boolean reached = findings.stream().anyMatch(finding -> finding.status() == Status.OK);
             return of(reached ? Kind.READY : Kind.NOT_CHECKED);
         }
-        boolean blocks = causes.stream().anyMatch(finding -> finding.status() == Status.BLOCKING);
+        boolean blocks = causes.stream().anyMatch(group -> group.status() == Status.BLOCKING);
         return new CheckStatus(blocks ? Kind.PROBLEMS : Kind.WARNINGS, causes.size());
     }
 }

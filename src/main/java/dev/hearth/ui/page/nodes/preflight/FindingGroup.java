@@ -3,6 +3,7 @@ package dev.hearth.ui.page.nodes.preflight;
 
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.Severity;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Findings that differ only in their node and measured value, and are therefore shown as one problem.
@@ -42,7 +44,9 @@ public record FindingGroup(List<Finding> findings, List<Finding> consequences, R
         Map<List<Object>, List<Finding>> similar = new LinkedHashMap<>();
         for (Finding finding : all) {
             Problem problem = finding.problem();
-            if (problem != null && !finding.followsFromAny(all)) {
+            if (problem != null
+                    && !finding.followsFromAny(all)
+                    && all.stream().noneMatch(cause -> isFixedWith(finding, cause, all, decisions))) {
                 List<Object> key = List.of(
                         problem.code(),
                         problem.args().getOrDefault("code", ""),
@@ -56,12 +60,27 @@ public record FindingGroup(List<Finding> findings, List<Finding> consequences, R
                 .map(findings -> new FindingGroup(
                         findings,
                         findings.stream()
-                                .flatMap(finding -> finding.consequencesIn(all).stream())
+                                .flatMap(cause -> Stream.concat(
+                                        cause.consequencesIn(all).stream(),
+                                        all.stream().filter(other -> isFixedWith(other, cause, all, decisions))))
+                                .distinct()
                                 .toList(),
                         resolutionOf(findings.getFirst(), decisions)))
                 .sorted(Comparator.comparing((FindingGroup group) -> group.status() != Status.BLOCKING)
                         .thenComparing(group -> group.status() != Status.SHOULD_FIX))
                 .toList();
+    }
+
+    /**
+     * Returns whether a finding is a symptom that the fix of another one cures, such as a blocked port and the firewall
+     * on its node. Once the user decides differently about the two, the symptom is shown on its own again.
+     */
+    private static boolean isFixedWith(
+            Finding symptom, Finding cause, List<Finding> all, PreflightDecisions decisions) {
+        return !symptom.check().equals(cause.check())
+                && symptom.offers().stream().map(RemediationOffer::id).anyMatch(cause.id()::equals)
+                && !cause.followsFromAny(all)
+                && resolutionOf(symptom, decisions) == resolutionOf(cause, decisions);
     }
 
     private static Resolution resolutionOf(Finding finding, PreflightDecisions decisions) {
@@ -73,12 +92,16 @@ public record FindingGroup(List<Finding> findings, List<Finding> consequences, R
                 : Resolution.OPEN;
     }
 
+    /** Returns the findings' status, or BLOCKING if a consequence blocks the build. */
     public Status status() {
-        return findings.getFirst().status();
+        return consequences.stream().anyMatch(finding -> finding.status() == Status.BLOCKING)
+                ? Status.BLOCKING
+                : findings.getFirst().status();
     }
 
     public Problem problem() {
-        return Objects.requireNonNull(findings.getFirst().problem());
+        Problem problem = Objects.requireNonNull(findings.getFirst().problem());
+        return status() == findings.getFirst().status() ? problem : problem.withSeverity(Severity.BLOCKING);
     }
 
     public List<RemediationOffer> offers() {

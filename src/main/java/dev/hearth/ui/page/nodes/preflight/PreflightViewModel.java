@@ -173,10 +173,7 @@ public final class PreflightViewModel {
     }
 
     public CheckStatus statusOf(Node node) {
-        List<Finding> findings = findingsOn(node);
-        return CheckStatus.of(
-                findings,
-                unresolvedFindings().stream().filter(findings::contains).toList());
+        return CheckStatus.of(findingsOn(node), FindingGroup.of(unresolvedFindings(), decisions()));
     }
 
     /** Returns the findings of the last report that prevent the build. */

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.cluster.Remediation;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.port.Preflight.Status;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +59,34 @@ class FindingGroupTest {
         assertEquals(
                 List.of(new FindingGroup(List.of(cause), List.of(consequence), FindingGroup.Resolution.OPEN)),
                 FindingGroup.of(List.of(consequence, cause), PreflightDecisions.NONE));
+    }
+
+    @Test
+    void foldsBlockedPortsUnderFirewallUntilItIsAccepted() {
+        List<RemediationOffer> rules =
+                List.of(new RemediationOffer(Remediation.FIREWALL, "node2", List.of("ufw allow")));
+        Finding firewall = new Finding(
+                        "net.fw", "node2", Status.SHOULD_FIX, "ufw", Problem.warning(ProblemCode.PREFLIGHT_FIREWALL))
+                .withOffers(rules);
+        Finding ports = new Finding(
+                        "net.mesh.ports",
+                        "node1",
+                        Status.BLOCKING,
+                        "node2 8472/udp",
+                        Problem.blocking(ProblemCode.PREFLIGHT_MESH_PORTS))
+                .withOffers(rules);
+        List<Finding> both = List.of(ports, firewall);
+
+        List<FindingGroup> open = FindingGroup.of(both, PreflightDecisions.NONE);
+        assertEquals(List.of(new FindingGroup(List.of(firewall), List.of(ports), FindingGroup.Resolution.OPEN)), open);
+        assertTrue(open.getFirst().problem().isBlocking());
+        assertEquals(new CheckStatus(CheckStatus.Kind.PROBLEMS, 1), CheckStatus.of(List.of(firewall), open));
+
+        assertEquals(
+                List.of(List.of(ports), List.of(firewall)),
+                FindingGroup.of(both, PreflightDecisions.NONE.withAccepted(Set.of("node2/net.fw"))).stream()
+                        .map(FindingGroup::findings)
+                        .toList());
     }
 
     private static Finding lowMemory(String node, String found) {
