@@ -30,12 +30,12 @@ public final class NodeSelection {
     private final DraftModel draft;
 
     /** The nodes that were deselected, by address. They stay listed, and selecting one again restores it. */
-    private final Map<String, Deselected> deselected = new LinkedHashMap<>();
+    private final Map<String, Node> deselected = new LinkedHashMap<>();
+    /** The addresses in plan order, with those of the deselected nodes, which return to their place in it. */
+    private final List<String> order = new ArrayList<>();
 
     private final Map<String, String> proposedNames = new HashMap<>();
     private final Set<String> proposedRoles = new HashSet<>();
-
-    private record Deselected(int index, Node node) {}
 
     NodeSelection(DraftModel draft) {
         this.draft = draft;
@@ -47,15 +47,19 @@ public final class NodeSelection {
      * @param hostName its name in DNS, or an empty string
      */
     public void select(String address, String hostName) {
-        Deselected earlier = deselected.remove(address);
+        Node earlier = deselected.remove(address);
         if (earlier == null) {
             add(new Node(hostName, address, "", "", "", Ssh.empty()));
         } else {
             List<Node> nodes = new ArrayList<>(draft.get().nodes());
-            String name = earlier.node().name();
+            String name = earlier.name();
+            List<String> before = order.subList(0, order.indexOf(address));
             nodes.add(
-                    Math.min(earlier.index(), nodes.size()),
-                    earlier.node().withText("name", isTaken(name, nodes) ? proposeName(name, nodes) : name));
+                    (int) nodes.stream()
+                            .map(DraftNodes::addressOf)
+                            .filter(before::contains)
+                            .count(),
+                    earlier.withText("name", isTaken(name, nodes) ? proposeName(name, nodes) : name));
             draft.edit(current -> current.withNodes(withProposedRoles(nodes)));
         }
     }
@@ -79,9 +83,13 @@ public final class NodeSelection {
     /** Removes a node from the plan, with the decisions about its findings. */
     public void deselect(int index) {
         List<Node> nodes = new ArrayList<>(draft.get().nodes());
+        nodes.stream()
+                .map(DraftNodes::addressOf)
+                .filter(address -> !order.contains(address))
+                .forEach(order::add);
         Node node = nodes.remove(index);
         if (!node.host().isBlank()) {
-            deselected.put(DraftNodes.addressOf(node), new Deselected(index, node));
+            deselected.put(DraftNodes.addressOf(node), node);
         }
         draft.edit(current -> current.withNodes(withProposedRoles(nodes))
                 .withDecisions(current.decisions().withoutNode(node.name().strip())));
@@ -110,11 +118,12 @@ public final class NodeSelection {
     }
 
     List<Node> deselectedNodes() {
-        return deselected.values().stream().map(Deselected::node).toList();
+        return List.copyOf(deselected.values());
     }
 
     void clear() {
         deselected.clear();
+        order.clear();
         proposedNames.clear();
         proposedRoles.clear();
     }

@@ -88,6 +88,12 @@ class NodeSelectionTest {
     }
 
     @Test
+    void restoresOrderWhenSeveralNodesAreSelectedAgain() {
+        page.enter(UiSamples.draft()).toggle(11, 12, 13, 11, 12, 13);
+        assertEquals(List.of("node1", "node2", "node3"), page.column(Node::name));
+    }
+
+    @Test
     void dropsDecisionsWhenNodeIsDeselectedOrReplaced() {
         Set<String> device = Set.of("lan/192.168.1.200");
         page.enter(UiSamples.draft()
