@@ -53,6 +53,7 @@ public final class MainWindow implements WindowActions {
         this.environment = environment;
         this.systemTheme = systemTheme;
         this.scene = new Scene(root, width, height);
+        InputDeviceStyle.install(scene);
         CaretBlinkTimeout.install(scene, environment.scheduler(), environment.ui());
         preferences =
                 new PreferencesViewModel(adaptersFactory.preferences(), environment.ui(), environment.background());
