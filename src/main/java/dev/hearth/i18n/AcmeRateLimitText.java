@@ -7,7 +7,6 @@ import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,10 +36,9 @@ public final class AcmeRateLimitText {
                     : hostOf(acme.servers().production());
             return texts.get("budget.kept", Map.of("server", server, "evidence", texts.get(existingCertificate.get())));
         }
-        Map<String, String> values = new HashMap<>(Map.of(
-                "domain", platform.domain(), "server", hostOf(acme.servers().production())));
-        limits.ifPresent(limit -> values.put("same", String.valueOf(limit.duplicateCertificates())));
-        return texts.get(limits.isPresent() ? "budget.lets-encrypt" : "budget.other", values);
+        return limits.map(limit -> texts.get("budget.lets-encrypt", Map.of("same", limit.duplicateCertificates())))
+                .orElseGet(() -> texts.get(
+                        "budget.other", Map.of("server", hostOf(acme.servers().production()))));
     }
 
     private static String hostOf(String url) {

@@ -131,7 +131,7 @@ class PracticeCommandIT {
                 ExitCodes.CHANGES,
                 run("plan", plan.toString(), "--secrets", secrets.toString(), "--accept-new-host-keys"),
                 err::toString);
-        assertTrue(out.toString().contains("at most 2 certificates: *.home.example.com"), out::toString);
+        assertTrue(out.toString().contains("at most 2 certificates"), out::toString);
         assertTrue(out.toString().contains("5 certificates per set of names in 7 days"), out::toString);
         assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secrets.toString()), err::toString);
         out.getBuffer().setLength(0);

@@ -41,7 +41,7 @@ class AcmeRateLimitTextTest {
     @Test
     void statesLetsEncryptLimitsForExactNameSet() {
         String text = AcmeRateLimitText.of(acmePlatform(AcmeServers.LETS_ENCRYPT), _ -> Optional.empty(), TEXTS);
-        assertEquals(TEXTS.get("budget.lets-encrypt", Map.of("domain", "home.example.com", "same", "5")), text);
+        assertEquals(TEXTS.get("budget.lets-encrypt", Map.of("same", 5)), text);
         assertFalse(text.contains("{"), text);
     }
 

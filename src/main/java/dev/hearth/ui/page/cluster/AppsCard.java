@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 final class AppsCard extends VBox {
     private final Texts texts;
     private final DesktopIntegration desktop;
-    private final RowTable table = new RowTable("cluster-apps", 22, 37, 26, 15);
+    private final RowTable table = new RowTable("cluster-apps", 31, 30, 26, 13);
     private final VBox content = new VBox(10);
 
     /** @param heading the nodes above the table */

@@ -24,6 +24,7 @@ import dev.hearth.ui.wizard.WizardPage;
 import java.util.Map;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -67,6 +68,13 @@ public final class ReviewPage implements WizardPage {
                                 .ifPresent(exports::savePlan)),
                 texts.get("help.review-save-plan"));
 
+        HBox links = new HBox(
+                24,
+                allChanges,
+                Buttons.link("review-advanced-show", texts.get("review.advanced"), () -> showOptions(options)),
+                Labels.spacer(),
+                rateLimits);
+        links.setAlignment(Pos.CENTER_LEFT);
         scroll = ScrollablePage.wrap(new VBox(
                 14,
                 header,
@@ -75,11 +83,7 @@ public final class ReviewPage implements WizardPage {
                 restarts,
                 new SettingsCards(model, texts),
                 new ReviewGraph(model, texts, component -> showChanges(Optional.of(component))),
-                new HBox(
-                        24,
-                        allChanges,
-                        Buttons.link("review-advanced-show", texts.get("review.advanced"), () -> showOptions(options))),
-                rateLimits));
+                links));
         scroll.setId("page-review");
         scroll.setAccessibleText(texts.get("page.review.title"));
         scroll.setFocusTraversable(true);

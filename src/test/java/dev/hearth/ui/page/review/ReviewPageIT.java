@@ -112,7 +112,7 @@ class ReviewPageIT {
         Fx.await(
                 "the result is shown",
                 () -> ((Labeled) node("#page-title")).getText().equals("Ready to build practice"));
-        assertTrue(text("#review-rate-limits").contains("Let's Encrypt allows 5 certificates"));
+        assertTrue(text("#review-rate-limits").contains("Let's Encrypt allows 5 per week"));
         assertEquals(
                 List.of(ProblemCode.RESTART_UNCONFIRMED),
                 Fx.get(() -> model.problems().getValue().stream()
