@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +31,14 @@ final class SimulatedPodScheduler {
     private static final int BUILT_IN_PODS = 3;
     private static final Pattern REPLICAS = Pattern.compile("(?m)^  replicas: (\\d+)$");
     private static final Duration READY_TIME = Duration.ofSeconds(4);
+    /** How long a pod tolerates a NotReady node by default. */
+    private static final Duration TOLERATION = Duration.ofMinutes(5);
+
     private final SimulatedCluster cluster;
     private final SimulatedVolumes volumes;
     private final List<Replica> pending = new ArrayList<>();
     private final Map<Replica, Placement> placements = new LinkedHashMap<>();
+    private final Map<String, Instant> offlineSince = new HashMap<>();
 
     private record Replica(ObjectRef workload, int index) {
         String podName() {
@@ -57,11 +62,18 @@ final class SimulatedPodScheduler {
         return apiVersion.equals("v1") && kind.equals("Pod");
     }
 
-    /** Schedules pending pods. Pods on a dead node stay there until the Node is deleted. */
+    /**
+     * Schedules pending pods. A Deployment's pod leaves a dead node after five minutes, and a StatefulSet's when the
+     * Node is deleted.
+     */
     void tick(Instant now) {
         placements
                 .values()
                 .removeIf(placement -> cluster.findMember(placement.node()).isEmpty());
+        placements
+                .entrySet()
+                .removeIf(each -> isEvicted(each.getValue().node(), now)
+                        && each.getKey().workload().kind().equals("Deployment"));
         List<Replica> replicas = cluster.objects().values().stream()
                 .filter(manifest -> WORKLOAD_KINDS.contains(manifest.ref().kind()))
                 .flatMap(manifest ->
@@ -74,6 +86,14 @@ final class SimulatedPodScheduler {
                 schedule(replica, now);
             }
         }
+    }
+
+    private boolean isEvicted(String node, Instant now) {
+        if (cluster.findMember(node).orElseThrow().isUp(now)) {
+            offlineSince.remove(node);
+            return false;
+        }
+        return now.isAfter(offlineSince.computeIfAbsent(node, _ -> now).plus(TOLERATION));
     }
 
     private void schedule(Replica replica, Instant now) {
