@@ -202,7 +202,7 @@ final class LabWindow implements AutoCloseable {
         await(
                 "a healthy cluster of " + nodes + " nodes",
                 () -> text("cluster-headline").endsWith(" is healthy")
-                        && cardText("k3s").contains(nodes + "/" + nodes + " nodes"));
+                        && cardText("k3s").contains(nodes + " of " + nodes + " nodes"));
     }
 
     /** Takes an etcd snapshot, which runs on the dashboard. */

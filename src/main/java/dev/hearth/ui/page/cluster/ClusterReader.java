@@ -17,6 +17,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.i18n.HealthText;
+import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.componentgraph.GraphCard;
 import dev.hearth.ui.componentgraph.Tone;
@@ -289,7 +290,23 @@ record ClusterReader(
             case DOWN -> Tone.BAD;
             case UNKNOWN -> Tone.UNKNOWN;
         };
-        return new GraphCard(info, tone, HealthText.state(observed.state(), texts), figure, rows);
+        return new GraphCard(
+                info,
+                tone,
+                HealthText.state(observed.state(), texts),
+                own.isEmpty() ? describeFault(observed).orElse(figure) : figure,
+                rows);
+    }
+
+    /** Returns why a component is faulty. Its key figure would not say, and can even look healthy. */
+    private Optional<String> describeFault(ComponentHealth observed) {
+        return observed.problems().stream()
+                .filter(_ -> observed.state().isFaulty())
+                .findFirst()
+                .map(problem -> problem.code() == ProblemCode.WORKLOAD_NOT_READY
+                                && problem.args().containsKey("node")
+                        ? texts.get("cluster.card.lost-pod", problem.args())
+                        : ProblemText.of(problem, texts).title());
     }
 
     private String note(NodeHealth node) {

@@ -20,6 +20,7 @@ import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SimulatedCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,19 @@ class OverviewIT {
 
         state.assertShows("cluster-headline", "practice is healthy");
         state.assertHidden("cluster-problems");
+    }
+
+    @Test
+    void cardsNameLostNodeUntilItsPodsHaveMoved() throws Exception {
+        fixture = DashboardFixture.planned(3, plan -> plan);
+        fixture.cluster.run(fixture.cluster.adapters.useCases().buildCluster().plan(fixture.cluster.spec()));
+        fixture.setPower(false, "node3");
+        show("overview-pods-lost", 1280, scene -> {})
+                .assertShows("component-traefik", "Degraded", "Lost a pod on node3");
+
+        fixture.homelab.clock().sleep(Duration.ofMinutes(6));
+        fixture.settle();
+        show("overview-pods-moved", 1280, scene -> {}).assertShows("component-traefik", "Healthy");
     }
 
     @Test
@@ -149,7 +163,7 @@ class OverviewIT {
                         "dashboard-component",
                         1280,
                         scene -> scene.lookup("#component-kube-vip").executeAccessibleAction(AccessibleAction.FIRE))
-                .assertShows("component-overview", "virtual IP");
+                .assertShows("component-overview", "if a server fails");
     }
 
     private static void click(Scene scene, String id) {
