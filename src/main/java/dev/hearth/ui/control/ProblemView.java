@@ -32,6 +32,7 @@ public final class ProblemView extends HBox {
     private final VBox column;
     private final Button detailsLink;
     private final Button copyLink;
+    private String detailsKey = "problem.details";
 
     /**
      * Creates a view of a condition that has no {@link Problem}.
@@ -41,7 +42,7 @@ public final class ProblemView extends HBox {
     public ProblemView(Severity severity, String title, String body, Texts texts) {
         this.texts = texts;
         plainText.append(title).append('\n').append(body);
-        detailsLink = Buttons.link("problem-details", texts.get("problem.details"), this::toggleDetails);
+        detailsLink = Buttons.link("problem-details", texts.get(detailsKey), this::toggleDetails);
         copyLink = Buttons.link(
                 "problem-copy",
                 texts.get(severity == Severity.BLOCKING ? "problem.copy.error" : "problem.copy"),
@@ -84,6 +85,13 @@ public final class ProblemView extends HBox {
         return addDetail(rawMessage, rawMessage(rawMessage));
     }
 
+    /** Names the Details link after what it shows. */
+    public ProblemView withDetailsLabel(String key) {
+        detailsKey = key;
+        detailsLink.setText(texts.get(key));
+        return this;
+    }
+
     /** Unfolds Details, for a problem that only its raw message explains. */
     public ProblemView expanded() {
         if (!details.isVisible() && !details.getChildren().isEmpty()) {
@@ -124,7 +132,7 @@ public final class ProblemView extends HBox {
 
     private void toggleDetails() {
         details.setVisible(!details.isVisible());
-        detailsLink.setText(texts.get(details.isVisible() ? "problem.details.hide" : "problem.details"));
+        detailsLink.setText(texts.get(details.isVisible() ? "problem.details.hide" : detailsKey));
     }
 
     public static Label rawMessage(String message) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.editor;
 
+import atlantafx.base.theme.Styles;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.message.EnumIds;
 import dev.hearth.domain.problem.FieldPath;
@@ -33,6 +34,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -59,6 +63,7 @@ final class FindingList extends VBox {
     private final Label status = Labels.wrapping("", "h-muted");
     private final VBox details = new VBox(10);
     private final List<Node> buttons = new ArrayList<>();
+    private final BooleanProperty blocked = new SimpleBooleanProperty();
     private final Button checkAgain;
     private final ExpandButton detailsToggle;
     private final VBox summary;
@@ -105,6 +110,11 @@ final class FindingList extends VBox {
         return summary;
     }
 
+    /** Whether an open finding blocks the build. */
+    ReadOnlyBooleanProperty blockedProperty() {
+        return blocked;
+    }
+
     void update() {
         boolean offline = model.isOffline();
         // The previous findings stay while the checks run again, so that the page does not jump.
@@ -119,6 +129,10 @@ final class FindingList extends VBox {
                                                 group.problem().code())))
                         .toList(),
                 hasResult && !offline ? preflight.findings() : List.of());
+        blocked.set(content.groups().stream()
+                .anyMatch(group -> group.resolution() == FindingGroup.Resolution.OPEN
+                        && group.problem().code() != ProblemCode.SSH_HOST_KEY_UNKNOWN
+                        && severity(group) == Severity.BLOCKING));
         setOpacity(model.isChecking() ? 0.6 : 1);
         // If no node could be reached, the findings say why and have their own buttons.
         boolean onlyFailures = !content.groups().isEmpty()
@@ -243,7 +257,9 @@ final class FindingList extends VBox {
         }
         ProblemText text = group.text(texts);
         boolean fixable = !group.offers().isEmpty();
-        boolean acceptable = group.status() == Status.SHOULD_FIX;
+        // Accepting a cause does not accept a blocking symptom, which is then shown with its own advice.
+        boolean acceptable = group.findings().getFirst().status() == Status.SHOULD_FIX;
+        String remediation = fixable ? EnumIds.of(group.offers().getFirst().remediation()) : "";
         Optional<FieldPath> field = preflight.fieldOf(group.findings().getFirst());
         Runnable accept = () -> preflight.accept(group.findings(), true);
         ProblemView view = new ProblemView(
@@ -251,15 +267,18 @@ final class FindingList extends VBox {
                 text.title(),
                 Labels.withFullStop(text.found())
                         + (text.found().contains("\n") ? "\n" : " ")
-                        + (fixable
-                                ? texts.get("preflight.fixable."
-                                        + EnumIds.of(group.offers().getFirst().remediation()))
-                                : fixText(problem, text)),
+                        + (fixable ? texts.get("preflight.fixable." + remediation) : fixText(problem, text)),
                 texts);
         List<Node> links = new ArrayList<>();
         if (fixable) {
-            view.withAction(
-                    button("fix-" + id, "preflight.fix", () -> preflight.selectRemediations(group.offers(), true)));
+            Button fix = button(
+                    "fix-" + id,
+                    "preflight.fix." + remediation,
+                    () -> preflight.selectRemediations(group.offers(), true));
+            if (group.status() == Status.BLOCKING) {
+                fix.getStyleClass().add(Styles.ACCENT);
+            }
+            view.withAction(fix).withDetailsLabel("preflight.fix.commands");
         } else if (field.isPresent()) {
             view.withAction(button(
                     "correct-" + id,

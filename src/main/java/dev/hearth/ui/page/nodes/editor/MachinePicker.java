@@ -52,7 +52,11 @@ public final class MachinePicker extends VBox {
                 texts.get("help.hosts"));
         scanButton.setMinWidth(USE_PREF_SIZE);
         addButton.setMinWidth(USE_PREF_SIZE);
-        getChildren().addAll(table, findings, new FaultToleranceLine(model), findings.summary());
+        // The promise of fault tolerance would contradict an error right above it.
+        VBox tolerance = new VBox(new FaultToleranceLine(model));
+        tolerance.visibleProperty().bind(findings.blockedProperty().not());
+        tolerance.managedProperty().bind(tolerance.visibleProperty());
+        getChildren().addAll(table, findings, tolerance, findings.summary());
         model.revisionProperty().subscribe(_ -> {
             table.update();
             findings.update();
