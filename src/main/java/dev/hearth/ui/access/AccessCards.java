@@ -122,7 +122,7 @@ public final class AccessCards {
     private Node dnsRow(PlatformSpec platform, Ipv4 ingress, WebUiLinks webUis) {
         Map<String, ?> record = Map.of("name", platform.wildcard(), "address", ingress);
         ChecklistRow row = new ChecklistRow("done-dns", texts.get("done.dns"), texts);
-        row.addButton("dns-check", "dns.check", () -> model.setUpDns(false));
+        Button check = row.addButton("dns-check", "dns.check", () -> model.setUpDns(false));
         Button create = row.addButton("dns-create", "dns.create", () -> model.setUpDns(true));
         row.addDetails(
                 note(WebUiLinks.dnsInstructions(platform, ingress, System.getProperty("os.name"), texts)),
@@ -143,6 +143,10 @@ public final class AccessCards {
                             .filter(_ -> model.isDnsRequested())
                             .map(SetUpDns.Result::problems)
                             .orElse(List.of()));
+            if (resolves && (check.isFocused() || create.isFocused())) {
+                row.focusExpandButton();
+            }
+            check.setVisible(!resolves);
             create.setVisible(SetUpDns.canCreateRecord(platform) && !resolves && !created);
         });
         return row;

@@ -39,16 +39,18 @@ final class ChecklistRow extends VBox {
         getStyleClass().add("checklist-row");
         sentence.setId(id + "-text");
         mark.getStyleClass().add("checklist-mark");
-        VBox text = new VBox(2, this.title, sentence);
+        String detailsName = texts.get("done.details") + ": " + title;
+        expand = new ExpandButton(id + "-more", detailsName, detailsName, false, details);
+        expand.getStyleClass().add("checklist-expand");
+        expand.setVisible(false);
+        HBox heading = new HBox(2, this.title, expand);
+        heading.setAlignment(Pos.CENTER_LEFT);
+        VBox text = new VBox(2, heading, sentence);
         text.setMinWidth(0);
         HBox.setHgrow(text, Priority.ALWAYS);
         actions.setAlignment(Pos.CENTER_RIGHT);
         actions.setMinWidth(USE_PREF_SIZE);
-        String detailsName = texts.get("done.details") + ": " + title;
-        expand = new ExpandButton(id + "-more", detailsName, detailsName, false, details);
-        // An item without details keeps the button's space, so that the other buttons line up.
-        expand.setVisible(false);
-        HBox line = new HBox(14, mark, text, actions, expand);
+        HBox line = new HBox(14, mark, text, actions);
         line.setAlignment(Pos.CENTER_LEFT);
         problems.managedProperty().bind(problems.visibleProperty());
         problems.setVisible(false);
