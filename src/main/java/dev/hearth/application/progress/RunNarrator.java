@@ -9,6 +9,7 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.WellKnownStepIds;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.StepFact;
+import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepInfo;
@@ -181,6 +182,9 @@ public record RunNarrator(RunSummary summary, Texts texts) {
     private Map<String, String> values(Optional<Integer> step) {
         PlatformSpec platform = spec().platform();
         int servers = spec().servers().size();
+        boolean isLetsEncrypt = platform != null
+                && platform.certificates() instanceof CertificateSource.Acme acme
+                && acme.servers().caaIdentifier().isPresent();
         return Map.of(
                 "node",
                         step.map(found -> summary.run().plan().info(found).node())
@@ -190,6 +194,7 @@ public record RunNarrator(RunSummary summary, Texts texts) {
                 "vip", spec().addresses().vip().toString(),
                 "addresses", String.valueOf(spec().addresses().pool().size()),
                 "ingress", spec().addresses().traefik().toString(),
+                "ca", texts.get(isLetsEncrypt ? "review.lets-encrypt" : "action.ca"),
                 "domain", platform == null ? "" : platform.domain(),
                 "wildcard", platform == null ? "" : platform.wildcard());
     }

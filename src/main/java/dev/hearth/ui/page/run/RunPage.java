@@ -64,9 +64,6 @@ public final class RunPage implements WizardPage {
     private final HBox footerEnd;
     private final CloseDuringRunDialog closeDialog;
 
-    /** A Practice build cannot be resumed after Hearth is closed. */
-    private final boolean practice;
-
     private boolean panelOpen;
     private boolean stopDialogOpen;
 
@@ -77,7 +74,6 @@ public final class RunPage implements WizardPage {
             FailureDiagnosisViewModel diagnosis,
             DiagnosticsViewModel diagnostics,
             boolean practice) {
-        this.practice = practice;
         this.model = model;
         this.texts = model.texts();
         closeDialog = new CloseDuringRunDialog(model);
@@ -122,7 +118,8 @@ public final class RunPage implements WizardPage {
             return wasOpen;
         });
 
-        note = Labels.singleLine(texts.get("run.note"), "h-muted");
+        // A Practice build cannot be resumed after Hearth is closed.
+        note = Labels.singleLine(texts.get(practice ? "run.note.practice" : "run.note"), "h-muted");
         allSteps = link("all-steps", "components.all-steps", "components.all-steps.help", () -> openPanel(true, false));
         saveDiagnostics = link(
                 "run-diagnostics",
@@ -212,7 +209,7 @@ public final class RunPage implements WizardPage {
         }
         allSteps.setVisible(summary.outline().hasComponents());
         saveDiagnostics.setVisible(hasProblem);
-        note.setVisible(building && !practice && phase.isRunning() && !hasProblem);
+        note.setVisible(building && phase.isRunning() && !hasProblem);
         stop.setVisible(phase.isRunning());
         stop.setDisable(phase == RunPhase.STOPPING);
         resume.setVisible(phase.isStopped() && !hasProblem);
