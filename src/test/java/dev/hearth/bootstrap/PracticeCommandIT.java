@@ -132,7 +132,7 @@ class PracticeCommandIT {
                 run("plan", plan.toString(), "--secrets", secrets.toString(), "--accept-new-host-keys"),
                 err::toString);
         assertTrue(out.toString().contains("at most 2 certificates"), out::toString);
-        assertTrue(out.toString().contains("5 certificates per set of names in 7 days"), out::toString);
+        assertTrue(out.toString().contains("5 per week for the same names"), out::toString);
         assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secrets.toString()), err::toString);
         out.getBuffer().setLength(0);
         assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secrets.toString()), err::toString);

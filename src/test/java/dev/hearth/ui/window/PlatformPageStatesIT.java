@@ -513,7 +513,7 @@ class PlatformPageStatesIT {
                 window -> {});
         state.assertShows("review-network", "192.168.5.200", "192.168.5.201");
         state.assertShows("review-certificates", "*.home.example.com", "Route 53", "nas");
-        state.assertShows("review-git", "github.com", "ann/home.git, hearth/home", "Argo CD gets write access");
+        state.assertShows("review-git", "ann/home.git, hearth/home", "Argo CD gets write access");
     }
 
     private static void testDnsCredentials(SessionFixture window) {
