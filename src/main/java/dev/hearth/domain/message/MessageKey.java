@@ -172,6 +172,7 @@ public enum MessageKey {
 
     // cert-manager
     DNS_RECORD_VISIBLE("servers"),
+    DNS_SPLIT_HORIZON("domain"),
     DNS_PROPAGATION("count", "total"),
     ISSUED_BY("certificate", "issuer"),
     VALID_UNTIL("date"),

@@ -135,9 +135,8 @@ final class TestDnsCredentialStep implements Step {
                                         .count(),
                                 observations.size())));
         context.log(outcome.evidence());
-        Problem splitHorizon = outcome.splitHorizon();
-        if (splitHorizon != null) {
-            context.log(LocalizableMessage.verbatim(splitHorizon.code().id() + " " + splitHorizon.args()));
+        if (outcome.splitHorizon() != null) {
+            context.log(MessageKey.DNS_SPLIT_HORIZON.of(domain));
         }
         results.write(credential, outcome);
     }

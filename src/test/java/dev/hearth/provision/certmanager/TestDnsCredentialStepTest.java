@@ -126,6 +126,15 @@ class TestDnsCredentialStepTest {
     }
 
     @Test
+    void logsSplitHorizonAsSentence() throws Exception {
+        homelab.setFault(SimulatedFault.SPLIT_HORIZON, true);
+
+        step(new DnsProvider.Cloudflare(), PRIVATE_ACME).apply(context);
+
+        assertTrue(context.log.getLast().startsWith("Split-horizon DNS detected"), context.log::toString);
+    }
+
+    @Test
     void remembersSplitHorizonForNextRun() throws Exception {
         TestDnsCredentialStep step = step(new DnsProvider.Cloudflare(), PRIVATE_ACME);
         step.apply(context);
