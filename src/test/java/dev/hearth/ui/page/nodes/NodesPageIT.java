@@ -75,6 +75,7 @@ class NodesPageIT {
         };
         open(UiSamples.draft().withNodes(List.of()).withSsh(Ssh.empty()), Locale.ENGLISH);
         app.screenshot("nodes-discovered");
+        state().assertShows("nodes-quorum", "Select three machines");
         MouseDriver mouse = new MouseDriver(app);
         Stream.of("11", "12", "40").forEach(octet -> mouse.click("machine-192-168-1-" + octet));
         mouse.click("ssh-user");
