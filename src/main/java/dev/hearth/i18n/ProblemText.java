@@ -26,8 +26,11 @@ public record ProblemText(String title, String found, String detail, String requ
     /**
      * Renders a problem. Each text may have a variant for the problem's {@code code} argument, such as
      * {@code problem.address-conflict.found.outside-subnet}, or else for its severity, such as
-     * {@code problem.preflight-reboot.fix.info}. An argument of the form {@code @key} or {@code @key:name} is replaced
-     * by the text with that key, so {@code @owner.node:node1} becomes "node node1".
+     * {@code problem.preflight-reboot.fix.info}, or else for an argument that is {@code -} because it has no value,
+     * such as {@code problem.acme-email.found.without-email}.
+     *
+     * <p>An argument of the form {@code @key} or {@code @key:name} is replaced by the text with that key, so
+     * {@code @owner.node:node1} becomes "node node1".
      */
     public static ProblemText of(Problem problem, Texts texts) {
         Map<String, String> values = new TreeMap<>(problem.args());
@@ -66,9 +69,7 @@ public record ProblemText(String title, String found, String detail, String requ
 
     private static String render(String part, Problem problem, Map<String, String> values, Texts texts) {
         String key = "problem." + problem.code().id() + "." + part;
-        String resolvedKey = Stream.of(
-                        problem.args().getOrDefault("code", ""),
-                        problem.severity().id())
+        String resolvedKey = variants(problem)
                 .map(each -> key + "." + each)
                 .filter(texts::has)
                 .findFirst()
@@ -83,6 +84,17 @@ public record ProblemText(String title, String found, String detail, String requ
         return startsWithReference
                 ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1)
                 : sentence;
+    }
+
+    private static Stream<String> variants(Problem problem) {
+        Stream<String> withoutValue = problem.args().entrySet().stream()
+                .filter(arg -> arg.getValue().equals("-"))
+                .map(arg -> "without-" + arg.getKey());
+        return Stream.concat(
+                Stream.of(
+                        problem.args().getOrDefault("code", ""),
+                        problem.severity().id()),
+                withoutValue);
     }
 
     private static String resolveReference(String value, Texts texts) {

@@ -40,6 +40,18 @@ class ProblemTextTest {
     }
 
     @Test
+    void wordsSentenceWithoutArgumentThatHasNoValue() {
+        Problem problem = Problem.blocking(ProblemCode.NO_DISPLAY);
+
+        assertEquals(
+                "The DISPLAY variable is not set.",
+                render(problem.withArg("display", "-")).found());
+        assertEquals(
+                "The display \":7\" is not available.",
+                render(problem.withArg("display", ":7")).found());
+    }
+
+    @Test
     void omitsMissingOptionalTextsAndPutsRawMessageBeforeFix() {
         ProblemText text =
                 render(Problem.blocking(ProblemCode.IMAGE_FAILED, Map.of("node", "node2", "image", "traefik:v3"))
