@@ -51,9 +51,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The adapters for Practice mode. The plans, engine and preflight checks are real; the homelab is simulated. */
 public final class PracticeAdapters implements Adapters {
+    private static final Logger LOG = LoggerFactory.getLogger(PracticeAdapters.class);
+
     private final Path folder;
     private final SimulatedHomelab homelab;
     private final Optional<SimulationSpeed> speedControl;
@@ -218,8 +222,10 @@ public final class PracticeAdapters implements Adapters {
         homelab.closeWatches();
         try {
             FileTrees.delete(folder);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | UncheckedIOException e) {
+            // A cancelled check can still be writing to the folder, and Windows cannot delete a file that is open.
+            // Leftover files of a simulated cluster are no reason to show an error.
+            LOG.warn("Cannot delete the temporary Practice folder {}: {}", folder, e.toString());
         }
     }
 
