@@ -56,6 +56,61 @@ class StalePlanIT extends AbstractCommandTest {
     }
 
     @Test
+    void leavesRemovedMachineAloneWhileApiServerIsDown() throws Exception {
+        startWithCluster(1, "control-plane");
+        assertEquals(ExitCodes.OK, addAgentNode4(), this::output);
+        assertRemovedNodeStaysEmptyWithoutApi("node4", "node1");
+    }
+
+    @Test
+    void leavesRemovedFirstServerAloneWhileApiServerIsDown() throws Exception {
+        startWithCluster(2, "control-plane");
+        assertRemovedNodeStaysEmptyWithoutApi("node1", "node2");
+    }
+
+    private void assertRemovedNodeStaysEmptyWithoutApi(String removed, String server) throws Exception {
+        String old = copyPlan();
+        assertEquals(ExitCodes.OK, run("remove-node", plan, removed, "--confirm", removed), this::output);
+        ClusterDraft current = stored();
+        Files.delete(adapters.clusters().folder("practice").resolve("plan-history"));
+        Files.setLastModifiedTime(
+                Path.of(old), FileTime.from(adapters.clock().instant().plusSeconds(1)));
+        stopK3s(server);
+
+        assertEquals(ExitCodes.FAILED, run("repair", old, "--json"), this::output);
+
+        assertTrue(output().contains("plan-stale"), this::output);
+        assertFalse(output().contains("\"step-acting\",\"step\":\"" + removed + "/"), this::output);
+        assertEquals(List.of(server), nodeNames(), "the server was started in order to read the record");
+        assertEquals(current, stored());
+
+        stopK3s(server);
+        assertEquals(ExitCodes.OK, run("repair", old, "--accept-stale-plan"), this::output);
+        assertTrue(nodeNames().contains(removed));
+    }
+
+    @Test
+    void replacesFirstServerWithCurrentPlanWhileApiServerIsDown() throws Exception {
+        startWithCluster(3, "control-plane");
+        reinstall(1);
+        stopK3s("node2");
+
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+    }
+
+    private void stopK3s(String node) {
+        adapters.homelab()
+                .world()
+                .update(_ -> adapters.homelab()
+                        .world()
+                        .findNode(node)
+                        .orElseThrow()
+                        .service()
+                        .stop());
+    }
+
+    @Test
     void refusesEditedOlderCopyOnAnotherComputer() throws Exception {
         startWithCluster(1, "control-plane");
         String old = copyPlan();

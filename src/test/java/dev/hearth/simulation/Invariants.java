@@ -335,21 +335,11 @@ final class Invariants {
                         run.events("step-failed", "problem", "run-problem"));
     }
 
-    /**
-     * Holds for a plan that lacks a node or setting that the cluster has gained, or has a node that was removed.
-     * Without quorum, another computer cannot read the plan history, and may install k3s on an empty machine.
-     */
+    /** Holds for a plan that lacks a node or setting that the cluster has gained, or has a node that was removed. */
     static void stalePlanChangesNothing(
-            Outcome run, boolean elsewhere, Optional<ClusterDraft> storedBefore, Optional<ClusterDraft> storedAfter) {
+            Outcome run, Optional<ClusterDraft> storedBefore, Optional<ClusterDraft> storedAfter) {
         Rule rule = new Rule("A stale plan needs consent");
-        List<Change> made = run.remoteChanges().stream()
-                .filter(change -> !elsewhere
-                        || run.before().hasQuorum()
-                        || change.address()
-                                .flatMap(run.before()::at)
-                                .filter(machine -> !machine.installed())
-                                .isEmpty())
-                .toList();
+        List<Change> made = run.remoteChanges();
         rule.require(storedAfter.equals(storedBefore), "it replaced the stored plan");
         rule.require(made.isEmpty(), "it made %s", made);
         rule.require(!run.succeeded(), "the command reported success");

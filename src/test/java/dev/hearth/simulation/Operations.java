@@ -139,7 +139,7 @@ final class Operations {
         Optional<ClusterDraft> stored = computer.storedPlan();
         Outcome outcome = simulation.run(
                 computer, Command.of(simulation.pick(List.of("apply", "repair"))), new Disturbance.None());
-        Invariants.stalePlanChangesNothing(outcome, elsewhere, stored, computer.storedPlan());
+        Invariants.stalePlanChangesNothing(outcome, stored, computer.storedPlan());
         return true;
     }
 

@@ -6,6 +6,7 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.node.NodeFacts;
 import dev.hearth.provision.common.context.StepPorts;
 import dev.hearth.support.Parallel;
 import java.nio.file.Path;
@@ -21,7 +22,27 @@ import java.util.Optional;
 record ClusterFolderCheck(ClusterSpec spec, StepPorts ports, Path folder, List<String> formerServers) {
 
     /** @param failure why the server could not be asked */
-    private record Answer(NodeSpec server, Optional<String> ca, Optional<Problem> failure) {}
+    record Answer(NodeSpec server, Optional<String> ca, boolean hasData, Optional<Problem> failure) {}
+
+    /** What the servers of the plan report about their cluster. */
+    record Servers(List<Answer> answers) {
+        /** Returns whether every server confirms that it has no cluster. */
+        boolean areEmpty() {
+            return answers.stream()
+                    .allMatch(
+                            answer -> answer.ca().isEmpty() && answer.failure().isEmpty());
+        }
+
+        /** Returns the servers that may have to start: those with data or no answer, or all if none reports data. */
+        List<NodeSpec> possibleMembers() {
+            boolean unknown = answers.stream().noneMatch(Answer::hasData);
+            return answers.stream()
+                    .filter(answer ->
+                            unknown || answer.hasData() || answer.failure().isPresent())
+                    .map(Answer::server)
+                    .toList();
+        }
+    }
 
     /**
      * Returns CLUSTER_FOLDER_TAKEN if the plan's servers are other, empty machines.
@@ -34,7 +55,7 @@ record ClusterFolderCheck(ClusterSpec spec, StepPorts ports, Path folder, List<S
         if (ca.isEmpty() || includesAllFormerServers()) {
             return Optional.empty();
         }
-        List<Answer> answers = askServers();
+        List<Answer> answers = askServers().answers();
         if (answers.stream().anyMatch(answer -> answer.ca().equals(ca))) {
             return Optional.empty();
         }
@@ -58,12 +79,6 @@ record ClusterFolderCheck(ClusterSpec spec, StepPorts ports, Path folder, List<S
                         .withArg("servers", formerServers.isEmpty() ? List.of("-") : formerServers));
     }
 
-    /** Returns whether every server of the plan confirms that it has no cluster. */
-    boolean areServersEmpty() throws InterruptedException {
-        return askServers().stream()
-                .allMatch(answer -> answer.ca().isEmpty() && answer.failure().isEmpty());
-    }
-
     /** The steps then inspect those machines, and create a new cluster only if the former one is gone. */
     private boolean includesAllFormerServers() {
         return !formerServers.isEmpty()
@@ -73,19 +88,18 @@ record ClusterFolderCheck(ClusterSpec spec, StepPorts ports, Path folder, List<S
                         .containsAll(formerServers);
     }
 
-    private List<Answer> askServers() throws InterruptedException {
-        return Parallel.map(spec.servers(), this::ask);
+    Servers askServers() throws InterruptedException {
+        return new Servers(Parallel.map(spec.servers(), this::ask));
     }
 
     private Answer ask(NodeSpec server) throws InterruptedException {
         try {
-            Optional<String> ca = ports.shell(server)
+            NodeFacts.ExistingK3s k3s = ports.shell(server)
                     .collectBriefFacts(spec.addresses().vip())
-                    .k3s()
-                    .caFingerprint();
-            return new Answer(server, ca, Optional.empty());
+                    .k3s();
+            return new Answer(server, k3s.caFingerprint(), k3s.hasServerData(), Optional.empty());
         } catch (ProblemException e) {
-            return new Answer(server, Optional.empty(), Optional.of(e.problem()));
+            return new Answer(server, Optional.empty(), false, Optional.of(e.problem()));
         }
     }
 

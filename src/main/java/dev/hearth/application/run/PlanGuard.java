@@ -3,6 +3,7 @@ package dev.hearth.application.run;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PlanHistory;
 import dev.hearth.domain.cluster.PlanSetting;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -19,6 +20,8 @@ import dev.hearth.provision.common.cluster.UnplannedNodes;
 import dev.hearth.provision.common.context.StepPorts;
 import dev.hearth.provision.common.recovery.FormerClusters;
 import dev.hearth.provision.common.step.ObjectChanges;
+import dev.hearth.provision.component.k3s.ReadCredentialsStep;
+import dev.hearth.provision.component.k3s.RecheckPlanStep;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -50,8 +53,16 @@ public final class PlanGuard {
         this.clock = clock;
     }
 
-    /** Returns one of {@link PlanUpdate#REFUSALS}, whether or not the user has accepted it. Read-only. */
-    Optional<Problem> findRefusal(ClusterSpec spec, OperationType operation, PlanUpdate update)
+    /**
+     * @param refusal one of {@link PlanUpdate#REFUSALS}, whether or not the user has accepted it
+     * @param serversToStart the servers of a cluster whose record could not be read; empty if the verdict is final
+     */
+    record Verdict(Optional<Problem> refusal, List<NodeSpec> serversToStart) {
+        static final Verdict PASSED = new Verdict(Optional.empty(), List.of());
+    }
+
+    /** Compares a plan with the cluster and its folder. Read-only. */
+    Verdict check(ClusterSpec spec, OperationType operation, PlanUpdate update)
             throws ProblemException, InterruptedException {
         PlanRecords records = records(spec);
         PlanHistory local = records.newest(Optional.empty());
@@ -62,11 +73,35 @@ public final class PlanGuard {
         Optional<Problem> taken = folder.findProblem(operation == OperationType.RESTORE_FILE
                 || (platform != null && platform.recovery().restore() != null));
         if (taken.isPresent() || !(operation.appliesClusterPlan() || operation == OperationType.UPGRADE)) {
-            return taken;
+            return new Verdict(taken, List.of());
         }
         Optional<PlanRecords.Live> live = records.readCluster();
         Optional<Problem> stale = findStale(records, live, update);
-        return stale.isPresent() && live.isEmpty() && folder.areServersEmpty() ? Optional.empty() : stale;
+        if (live.isPresent()) {
+            return new Verdict(stale, List.of());
+        }
+        ClusterFolderCheck.Servers servers = folder.askServers();
+        return servers.areEmpty() ? Verdict.PASSED : new Verdict(stale, servers.possibleMembers());
+    }
+
+    /** Returns the steps of a run, which repeat the check once the API server is back if the verdict is not final. */
+    Plan withRecheck(Plan plan, PreparedPlan prepared, Verdict verdict) throws ProblemException {
+        Optional<PlanUpdate> unconfirmed =
+                prepared.update().filter(update -> !update.accepted().contains(ProblemCode.PLAN_STALE));
+        if (verdict.serversToStart().isEmpty()
+                || unconfirmed.isEmpty()
+                || plan.ordinal(ReadCredentialsStep.ID).isEmpty()) {
+            return plan;
+        }
+        PlanRecords records = records(prepared.spec());
+        List<NodeSpec> waiting = prepared.spec().nodes().stream()
+                .filter(node -> !verdict.serversToStart().contains(node))
+                .toList();
+        return RecheckPlanStep.addTo(
+                plan,
+                prepared.spec(),
+                waiting,
+                kubeconfig -> findStale(records, Optional.of(records.readCluster(kubeconfig)), unconfirmed.get()));
     }
 
     private Optional<Problem> findStale(PlanRecords records, Optional<PlanRecords.Live> live, PlanUpdate update)

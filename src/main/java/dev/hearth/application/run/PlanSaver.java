@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Saves the plan of one run when the run starts, so that the window shows it and the recovery kit contains it. If the
- * run fails or is cancelled without having changed the cluster, or its change is rolled back, the previous plan is
- * restored. That happens in the event listener, because no other code gets to run after Ctrl-C.
+ * run fails or is cancelled without having changed the cluster, its change is rolled back, or its plan turns out to be
+ * stale, the previous plan is restored. That happens in the event listener, because no other code gets to run after
+ * Ctrl-C.
  */
 final class PlanSaver implements Consumer<JournalEntry> {
 
@@ -36,6 +37,7 @@ final class PlanSaver implements Consumer<JournalEntry> {
     private volatile boolean addedToFile;
     private volatile boolean changedCluster;
     private volatile boolean rolledBack;
+    private volatile boolean stale;
 
     PlanSaver(ClusterStore clusters, PlanFileStore files, PlanUpdate update) {
         this.clusters = clusters;
@@ -82,12 +84,12 @@ final class PlanSaver implements Consumer<JournalEntry> {
                 writeHighAvailability();
             }
             changedCluster = true;
-        } else if (entry.event() instanceof RunEvent.StepFailed failed
-                && ROLLBACK_CODES.contains(failed.problem().code())) {
-            rolledBack = true;
+        } else if (entry.event() instanceof RunEvent.StepFailed failed) {
+            rolledBack |= ROLLBACK_CODES.contains(failed.problem().code());
+            stale |= failed.problem().code() == ProblemCode.PLAN_STALE;
         } else if (entry.event() instanceof RunEvent.RunEnded ended
                 && ended.outcome() != RunEvent.Outcome.READY
-                && (!changedCluster || (rolledBack && !addsNode()))) {
+                && (!changedCluster || stale || (rolledBack && !addsNode()))) {
             revert();
         }
     }

@@ -79,7 +79,7 @@ public class RunPreparedPlan {
                     new Engine(clock, limits).start(plan, mode, operation, new InMemoryJournal(), listeners, stepLog));
         }
         try {
-            requireAccepted(prepared);
+            plan = plans.withRecheck(plan, prepared, checkAccepted(prepared));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "start", "code", "interrupted"))
@@ -113,19 +113,26 @@ public class RunPreparedPlan {
      */
     public Optional<Problem> findRefusal(ClusterSpec spec, OperationType operation, PlanUpdate update)
             throws ProblemException, InterruptedException {
-        return plans.findRefusal(spec, operation, update);
+        return plans.check(spec, operation, update).refusal();
     }
 
     /** @throws ProblemException the result of {@link #findRefusal}, unless the user has accepted it */
     public void requireAccepted(PreparedPlan prepared) throws ProblemException, InterruptedException {
-        if (prepared.update().isPresent()) {
-            PlanUpdate update = prepared.update().get();
-            Optional<Problem> refusal = findRefusal(prepared.spec(), prepared.operation(), update)
-                    .filter(problem -> !update.accepted().contains(problem.code()));
-            if (refusal.isPresent()) {
-                throw refusal.get().asException();
-            }
+        checkAccepted(prepared);
+    }
+
+    private PlanGuard.Verdict checkAccepted(PreparedPlan prepared) throws ProblemException, InterruptedException {
+        if (prepared.update().isEmpty()) {
+            return PlanGuard.Verdict.PASSED;
         }
+        PlanUpdate update = prepared.update().get();
+        PlanGuard.Verdict verdict = plans.check(prepared.spec(), prepared.operation(), update);
+        Optional<Problem> refusal =
+                verdict.refusal().filter(problem -> !update.accepted().contains(problem.code()));
+        if (refusal.isPresent()) {
+            throw refusal.get().asException();
+        }
+        return verdict;
     }
 
     /**
