@@ -2,7 +2,6 @@
 package dev.hearth.application;
 
 import dev.hearth.application.run.DryRunReport;
-import dev.hearth.application.run.InterruptedBuild;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -50,7 +49,7 @@ public final class CheckBuild {
 
     /**
      * Returns whether the preflight checks must pass before the plan runs. A finished cluster with nothing to change
-     * needs none. For a build that resumes, see {@link InterruptedBuild}.
+     * needs none. A build that resumes does, because its machines may have changed since it was interrupted.
      *
      * @param built whether a build of the cluster has finished on this computer
      */

@@ -6,7 +6,6 @@ import dev.hearth.domain.message.LocalizableMessage;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.message.StepObservation;
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.provision.common.cluster.ConnectSshStep;
 import dev.hearth.provision.component.certmanager.CertManagerSteps;
 import dev.hearth.provision.component.k3s.DownloadK3sStep;
 import dev.hearth.provision.component.k3s.InstallK3sStep;
@@ -25,15 +24,6 @@ public record SatisfiedSteps(Map<StepId, StepObservation> evidence) {
     public boolean contains(StepId step) {
         return evidence.containsKey(step);
     }
-    /** Returns the SSH destination at which the node was reached. */
-    public Optional<String> destinationOf(NodeSpec node) {
-        return find(ConnectSshStep.id(node), StepFact.SshConnection.class).map(StepFact.SshConnection::destination);
-    }
-
-    public boolean isConnected(NodeSpec node) {
-        return evidence.containsKey(ConnectSshStep.id(node));
-    }
-
     /**
      * Returns whether the node has k3s as this plan installs it, which means that the plan has been run there before.
      */

@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
-import dev.hearth.domain.message.StepObservation;
-import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** Finds unfinished work in a journal. */
@@ -31,23 +27,5 @@ public final class UnfinishedRuns {
             }
         }
         return start;
-    }
-
-    /**
-     * Returns the steps that were satisfied or done since the last successful run, with their latest evidence.
-     *
-     * @param entries the entries of one journal
-     */
-    public static Map<StepId, StepObservation> completedSteps(Iterable<JournalEntry> entries) {
-        Map<StepId, StepObservation> evidenceByStep = new HashMap<>();
-        for (JournalEntry entry : entries) {
-            switch (entry.event()) {
-                case RunEvent.StepSatisfied satisfied -> evidenceByStep.put(satisfied.step(), satisfied.evidence());
-                case RunEvent.StepDone done -> evidenceByStep.put(done.step(), done.evidence());
-                case RunEvent.RunEnded ended when ended.outcome() == RunEvent.Outcome.READY -> evidenceByStep.clear();
-                default -> {}
-            }
-        }
-        return Map.copyOf(evidenceByStep);
     }
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,23 +41,6 @@ class UnfinishedRunsTest {
         assertEquals(Optional.of(at(2)), unfinishedSince(STARTED, APPLIED, STARTED, APPLIED));
         assertEquals(
                 Optional.empty(), unfinishedSince(STARTED, APPLIED, STARTED, SATISFIED, ended(RunEvent.Outcome.READY)));
-    }
-
-    @Test
-    void listsCompletedStepsUntilRunSucceeds() {
-        StepId node = StepId.of("node1/connect");
-        assertEquals(
-                Map.of(node, StepObservation.of(LocalizableMessage.verbatim("ssh b"))),
-                UnfinishedRuns.completedSteps(entries(
-                        STARTED,
-                        new RunEvent.StepSatisfied(node, StepObservation.of(LocalizableMessage.verbatim("ssh a"))),
-                        ended(RunEvent.Outcome.READY),
-                        STARTED,
-                        new RunEvent.StepDone(
-                                node, StepObservation.of(LocalizableMessage.verbatim("ssh b")), Duration.ZERO),
-                        APPLIED)));
-        assertEquals(
-                Map.of(), UnfinishedRuns.completedSteps(entries(STARTED, SATISFIED, ended(RunEvent.Outcome.READY))));
     }
 
     private static RunEvent ended(RunEvent.Outcome outcome) {

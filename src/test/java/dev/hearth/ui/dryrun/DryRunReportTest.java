@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.DryRunReport;
-import dev.hearth.application.run.InterruptedBuild;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.SatisfiedSteps;
 import dev.hearth.domain.message.LocalizableMessage;
-import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.message.StepObservation;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -77,40 +75,6 @@ class DryRunReportTest {
         assertTrue(fresh.apply(entry(new RunEvent.StepSatisfied(StepId.of("node2/install"), StepObservation.NONE)))
                 .satisfied()
                 .isInstallStarted(prepared.spec().nodes().get(1)));
-    }
-
-    @Test
-    void treatsWipedNodeAsDifferentMachine() {
-
-        Map<StepId, StepObservation> before = new java.util.HashMap<>();
-        prepared.spec()
-                .nodes()
-                .forEach(node -> before.put(
-                        StepId.of(node.name() + "/connect"),
-                        StepObservation.of(
-                                LocalizableMessage.EMPTY,
-                                new StepFact.SshConnection(node.access().destination()))));
-        DryRunReport connectedOnly = DryRunReport.of(prepared)
-                .apply(entry(new RunEvent.StepSatisfied(
-                        StepId.of("node2/connect"),
-                        StepObservation.of(LocalizableMessage.verbatim("ssh admin@192.168.1.12")))));
-        assertTrue(
-                new InterruptedBuild(before, Optional.empty()).usesSameMachines(prepared.spec()),
-                "the machines count as the same before any dry run has finished");
-        assertTrue(
-                new InterruptedBuild(before, Optional.of(connectedOnly.satisfied())).usesSameMachines(prepared.spec()));
-        assertFalse(new InterruptedBuild(Map.of(), Optional.of(connectedOnly.satisfied()))
-                .usesSameMachines(prepared.spec()));
-        before.put(StepId.of("node2/install"), StepObservation.NONE);
-        assertFalse(
-                new InterruptedBuild(before, Optional.of(connectedOnly.satisfied())).usesSameMachines(prepared.spec()));
-        assertTrue(new InterruptedBuild(
-                        before,
-                        Optional.of(connectedOnly
-                                .apply(entry(
-                                        new RunEvent.StepSatisfied(StepId.of("node2/config"), StepObservation.NONE)))
-                                .satisfied()))
-                .usesSameMachines(prepared.spec()));
     }
 
     @Test

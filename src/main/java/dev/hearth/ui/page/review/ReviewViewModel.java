@@ -5,7 +5,6 @@ import dev.hearth.application.BuildCluster;
 import dev.hearth.application.CheckBuild;
 import dev.hearth.application.CheckedPlan;
 import dev.hearth.application.run.DryRunReport;
-import dev.hearth.application.run.InterruptedBuild;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PendingChanges;
 import dev.hearth.application.run.PlanUpdate;
@@ -82,16 +81,15 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
     private final AsyncValue<DownloadEstimate> downloads;
 
-    /** Whether the machines of an existing cluster passed the preflight checks that followed the dry run. */
-    private final AsyncValue<Boolean> updateCheck;
+    /** Whether the machines passed the preflight checks that followed the dry run. */
+    private final AsyncValue<Boolean> preflightCheck;
 
     private final DryRunTask dryRunTask;
     private final LocalNetwork network;
     private final AsyncValue<Boolean> offline;
-    /** What the journal records about an unfinished run of this cluster. Empty if there is none. */
-    private final AsyncValue<Optional<InterruptedBuild>> unfinishedRun;
+    /** Whether the journal records an unfinished run of this cluster. */
+    private final AsyncValue<Boolean> unfinishedRun;
 
-    private InterruptedBuild resumeState = InterruptedBuild.NONE;
     private boolean resuming;
     private final BooleanProperty entered = new SimpleBooleanProperty();
     private final OtherPages pages;
@@ -99,9 +97,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     /**
      * What Review needs from the pages before it.
      *
-     * @param preflightBlocker supplies the preflight problem that blocks a new build
-     * @param inputBlocker supplies unconfirmed input, such as a mismatched passphrase, which also blocks a resumed
-     *     build
+     * @param preflightBlocker supplies the preflight problem that blocks the run
+     * @param inputBlocker supplies unconfirmed input, such as a mismatched passphrase
      */
     public record OtherPages(
             Navigator navigator,
@@ -126,8 +123,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         this.context = context;
         this.model = context.draft();
         this.downloads = new AsyncValue<>(context.background(), context.ui());
-        this.updateCheck = new AsyncValue<>(context.background(), context.ui());
-        updateCheck.stateProperty().subscribe((before, check) -> {
+        this.preflightCheck = new AsyncValue<>(context.background(), context.ui());
+        preflightCheck.stateProperty().subscribe((before, check) -> {
             if (before.loading() && !check.loading()) {
                 setState(new State(Phase.FINISHED, state.get().report(), check.problem()));
             }
@@ -145,8 +142,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 .stateProperty()
                 .addListener((observable, oldValue, newValue) -> newValue.value()
                         .ifPresent(answer -> {
-                            resuming = answer.isPresent();
-                            resumeState = answer.orElse(InterruptedBuild.NONE).withDryRun(resumeState.lastDryRun());
+                            resuming = answer || isInstallStarted(state.get().report());
                             recompute();
                         }));
         model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
@@ -182,7 +178,6 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         stopBackgroundWork();
         setRefusal(Optional.empty());
         resuming = false;
-        resumeState = InterruptedBuild.NONE;
 
         setState(State.none());
     }
@@ -235,7 +230,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private void stopBackgroundWork() {
         dryRunTask.cancel();
         downloads.reset();
-        updateCheck.reset();
+        preflightCheck.reset();
         planCheck.reset();
     }
 
@@ -305,15 +300,11 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
             reviewedSpec = spec;
             rebootConsents.set(Set.of());
             setRefusal(Optional.empty());
-            resumeState = resumeState.withDryRun(Optional.empty());
         }
         setState(new State(Phase.RUNNING, Optional.empty(), Optional.empty()));
         offline.load(() -> network.interfaces().isEmpty());
-        unfinishedRun.load(() -> {
-            List<JournalEntry> journal = runPlan.history(spec.get().name());
-            return UnfinishedRuns.findStart(journal)
-                    .map(startedAt -> new InterruptedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
-        });
+        unfinishedRun.load(() ->
+                UnfinishedRuns.findStart(runPlan.history(spec.get().name())).isPresent());
         PlanUpdate update = PlanUpdate.of(model.get());
         planCheck.load(() -> runPlan.findRefusal(spec.get(), OperationType.BUILD, update));
         dryRunTask.start(() -> plan(spec.get()).withUpdate(update), this);
@@ -347,16 +338,16 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
         boolean ended = DryRunTask.containsRunEnd(entries);
         DryRunReport dryRun = current.report().orElseThrow().apply(entries);
-        resumeState = ended ? resumeState.withDryRun(Optional.of(dryRun.satisfied())) : resumeState;
-        // The user reaches Review for an existing cluster without passing the Nodes page, which runs the checks.
+        resuming |= isInstallStarted(Optional.of(dryRun));
+        // A cluster that exists or is half built opens at Review, without the Nodes page, which runs the checks.
         boolean checksFollow = ended
-                && purpose() == Purpose.UPDATE
-                && updateNeedsPreflight(dryRun)
+                && purpose() != Purpose.BUILD
+                && needsPreflight(dryRun)
                 && pages.preflightBlocker().get().isPresent();
         setState(new State(
                 ended && !checksFollow ? Phase.FINISHED : current.phase(), Optional.of(dryRun), Optional.empty()));
         if (checksFollow) {
-            updateCheck.load(() -> checkBuild.passesPreflight(prepared.spec()));
+            preflightCheck.load(() -> checkBuild.passesPreflight(prepared.spec()));
         }
         if (ended) {
 
@@ -470,37 +461,29 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     Purpose purpose() {
         return model.clusterAddressesProperty().get().isPresent()
                 ? Purpose.UPDATE
-                : isResuming() ? Purpose.RESUME : Purpose.BUILD;
+                : resuming ? Purpose.RESUME : Purpose.BUILD;
     }
 
     /** Returns the problem of the preflight checks on the Nodes page, unless the run does not need them. */
     private Optional<Problem> findPreflightBlocker() {
-        boolean needed = purpose() == Purpose.UPDATE
-                ? !updateCheck.stateProperty().getValue().value().orElse(false)
-                        && state.get()
-                                .report()
-                                .map(ReviewViewModel::updateNeedsPreflight)
-                                .orElse(true)
-                : !isResuming()
-                        || reviewedSpec.filter(resumeState::usesSameMachines).isEmpty();
+        boolean passedHere = preflightCheck.stateProperty().getValue().value().orElse(false);
+        boolean needed = purpose() == Purpose.BUILD
+                || (!passedHere
+                        && state.get().report().map(this::needsPreflight).orElse(true));
         return needed ? pages.preflightBlocker().get() : Optional.empty();
     }
 
-    /** If the dry run already blocks the update, the checks would only repeat its problem or a rejected login. */
-    private static boolean updateNeedsPreflight(DryRunReport dryRun) {
-        return CheckBuild.needsPreflight(dryRun, true)
+    /** If the dry run already blocks the run, the checks would only repeat its problem or a rejected login. */
+    private boolean needsPreflight(DryRunReport dryRun) {
+        return CheckBuild.needsPreflight(dryRun, purpose() == Purpose.UPDATE)
                 && dryRun.failures().values().stream().noneMatch(Problem::isBlocking);
     }
 
-    /**
-     * Returns whether a build is being resumed. A build started on another workstation is not in this workstation's
-     * journal, but the dry run detects its work on the nodes. The previous result stays valid during a new dry run.
-     */
-    private boolean isResuming() {
-        resuming |= state.get().prepared().stream()
-                .flatMap(prepared -> prepared.spec().nodes().stream())
-                .anyMatch(state.get().satisfied()::isInstallStarted);
-        return resuming;
+    /** A build that another workstation started is not in this one's journal, but a dry run finds it on the nodes. */
+    private static boolean isInstallStarted(Optional<DryRunReport> dryRun) {
+        return dryRun.filter(report ->
+                        report.prepared().spec().nodes().stream().anyMatch(report.satisfied()::isInstallStarted))
+                .isPresent();
     }
 
     /** Offers no run while there is a problem that no input can resolve, such as an unreachable node. */

@@ -7,24 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.PlanUpdate;
+import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.bootstrap.PracticeAdapters;
+import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
-import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.port.Preflight;
 import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.testing.CommandResult;
 import dev.hearth.ui.testing.RecordingNavigator;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reviews an interrupted build, whose remaining work is found by probing the nodes. */
 class ResumeBuildReviewIT {
@@ -57,41 +58,20 @@ class ResumeBuildReviewIT {
     }
 
     @Test
-    void requiresPreflightOnlyForNewMachine() throws Exception {
-        pinHostKeys();
-        List<Preflight.Finding> findings =
-                adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE);
-        assertTrue(requiresPreflight());
+    void checksMachinesAgainAsCliDoes(@TempDir Path folder) throws Exception {
+        Path plan = folder.resolve("home.yaml");
+        adapters.planFiles().write(draft.get(), plan);
         runInterruptedBuild();
-        assertFalse(requiresPreflight(), "two machines have no k3s yet, but they are the ones that were checked");
-        assertEquals(
-                findings,
-                adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE),
-                "running the checks anyway gives the same findings");
-        replaceLastNode();
-        assertTrue(requiresPreflight(), "a different machine now has the node's name");
-        draft.set(initialDraft);
-        finishBuild();
-        assertFalse(requiresPreflight());
-        replaceLastNode();
-        assertTrue(requiresPreflight());
-    }
 
-    /** Replaces the last machine with one that is not in the cluster. */
-    private void replaceLastNode() throws Exception {
-        List<Node> nodes = new ArrayList<>(initialDraft.nodes());
-        Node last = nodes.removeLast();
-        nodes.add(new Node(
-                last.name(),
-                "192.168.5.14",
-                "",
-                last.role(),
-                last.networkInterface(),
-                last.ssh(),
-                "",
-                ClusterDraft.NodeK3s.empty()));
-        draft.set(initialDraft.withNodes(nodes));
-        pinHostKeys();
+        adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
+        assertTrue(requiresPreflight());
+        CommandResult refused = CommandResult.run(new ForwardingAdapters(adapters), "apply", plan.toString());
+        assertEquals(ExitCodes.FINDINGS, refused.exitCode(), refused::output);
+
+        adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, false);
+        assertFalse(requiresPreflight(), "Review has run the checks itself");
+        CommandResult resumed = CommandResult.run(new ForwardingAdapters(adapters), "apply", plan.toString());
+        assertEquals(ExitCodes.OK, resumed.exitCode(), resumed::output);
     }
 
     private void pinHostKeys() throws Exception {

@@ -4,6 +4,9 @@ package dev.hearth.ui.page.nodes.addnode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.hearth.bootstrap.ForwardingAdapters;
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -12,6 +15,7 @@ import dev.hearth.port.Preflight.Report;
 import dev.hearth.simulator.model.ReplicatedStorage;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.CommandResult;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.InstrumentedAdapters;
@@ -21,6 +25,7 @@ import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.SimulatedCluster;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +38,7 @@ import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -189,10 +195,33 @@ class AddNodeDialogIT {
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void removesNodeFromPlanWhenRunIsRefused(boolean refused) throws Exception {
-        try (SimulatedCluster cluster = SimulatedCluster.built(3)) {
-            addNodeAndLeaveRunPage(reopen(cluster), refused);
+    void removesNodeFromPlanWhenRunIsRefusedAsCliDoes(boolean refused, @TempDir Path folder) throws Exception {
+        try (SimulatedCluster inWindow = SimulatedCluster.built(3);
+                SimulatedCluster inCli = SimulatedCluster.built(3)) {
+            InstrumentedAdapters window = reopen(inWindow);
+            addNodeAndLeaveRunPage(window, refused);
+
+            InstrumentedAdapters cli = reopen(inCli);
+            cli.lockProblem = window.lockProblem;
+            Path plan = folder.resolve("home.yaml");
+            cli.planFiles().write(inCli.draft.get(), plan);
+            CommandResult result = CommandResult.run(
+                    new ForwardingAdapters(cli),
+                    "add-node",
+                    plan.toString(),
+                    "--name=node4",
+                    "--host=192.168.5.14",
+                    "--role=agent");
+
+            assertEquals(!refused, result.exitCode() == ExitCodes.OK, result::output);
+            List<String> expected = hosts(window.store.saved.getLast());
+            assertEquals(expected, hosts(cli.store.saved.getLast()), result::output);
+            assertEquals(expected, hosts(cli.planFiles().read(plan).draft()));
         }
+    }
+
+    private static List<String> hosts(ClusterDraft plan) {
+        return plan.nodes().stream().map(ClusterDraft.Node::host).toList();
     }
 
     private static void addNodeAndLeaveRunPage(InstrumentedAdapters adapters, boolean refused) {
