@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,28 +17,39 @@ import java.util.stream.Collectors;
 
 /** A CloudNativePG database on local volumes, which is inspected with kubectl and psql. */
 record LabDatabase(Kubectl kubectl) {
+    static final String FILE = "apps/notes/database.yaml";
+
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     private static final String MANIFEST = """
-            apiVersion: v1
-            kind: Namespace
-            metadata: {name: notes}
-            ---
             apiVersion: postgresql.cnpg.io/v1
             kind: Cluster
-            metadata: {name: db, namespace: notes}
+            metadata: {name: db}
             spec:
               instances: 2
               affinity: {podAntiAffinityType: required}
               storage: {storageClass: local-path, size: 1Gi}
+              postgresql:
+                parameters: {max_slot_wal_keep_size: 2GB}
             """;
 
+    /** Deploys the database through Git, as the manual describes. */
     void create(Path directory) throws IOException {
-        run(
-                "apply",
-                "-f",
-                Files.writeString(directory.resolve("database.yaml"), MANIFEST).toString());
+        String application = """
+                apiVersion: argoproj.io/v1alpha1
+                kind: Application
+                metadata: {name: notes, namespace: argocd}
+                spec:
+                  project: default
+                  source: {repoURL: "%s", targetRevision: main, path: apps/notes}
+                  destination: {server: "https://kubernetes.default.svc", namespace: notes}
+                  syncPolicy:
+                    automated: {selfHeal: true}
+                    syncOptions: [CreateNamespace=true]
+                """.formatted(SimulatedInternet.GIT_URL);
+        SimulatedInternet.push(directory, Map.of(FILE, MANIFEST, "apps/manifests/notes.yaml", application));
+        run("-n", "argocd", "annotate", "--overwrite", "application", "root", "argocd.argoproj.io/refresh=normal");
     }
 
     String primary() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The downloads, ACME servers, Route 53 account and Git host of the offline lab. */
 final class SimulatedInternet {
@@ -61,6 +62,39 @@ final class SimulatedInternet {
     static String gitHead() {
         return Lab.execute(List.of("git", "--git-dir=" + GIT_REPOSITORY, "rev-parse", "main"))
                 .strip();
+    }
+
+    static String readFromGit(String path) {
+        return Lab.execute(List.of("git", "--git-dir=" + GIT_REPOSITORY, "show", "main:" + path));
+    }
+
+    /** Pushes files as the cluster's owner would, from a new clone in the given directory. */
+    static void push(Path directory, Map<String, String> files) throws IOException {
+        Path clone = Files.createTempDirectory(directory, "clone");
+        git(clone, "clone", "--branch=main", GIT_URL, ".");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = clone.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        git(clone, "add", ".");
+        git(
+                clone,
+                "-c",
+                "user.name=Lab",
+                "-c",
+                "user.email=lab@example.com",
+                "commit",
+                "--allow-empty",
+                "-m",
+                "Add an app");
+        git(clone, "push");
+    }
+
+    private static void git(Path clone, String... arguments) {
+        String ssh = "core.sshCommand=ssh -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -i " + GIT_KEY;
+        Lab.run(Lab.concat(List.of("exec", "git", "-C", clone.toString(), "-c", ssh), arguments)
+                .toArray(String[]::new));
     }
 
     /** Returns the Route 53 user that has only the permissions listed in cert-manager's documentation. */

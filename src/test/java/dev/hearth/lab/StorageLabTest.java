@@ -95,6 +95,7 @@ class StorageLabTest {
                 .assertSuccess()
                 .report("add a third server and a third instance");
 
+        assertTrue(SimulatedInternet.readFromGit(LabDatabase.FILE).contains("instances: 3"));
         assertEquals(
                 Set.of("node1", "node2", "node3"),
                 Set.copyOf(database.readyInstances().values()));
