@@ -40,10 +40,10 @@ traefik:
   rbac: {url: "https://raw.githubusercontent.com/traefik/traefik/v3.7.20/docs/content/reference/dynamic-configuration/kubernetes-crd-rbac.yml"}
 argo-cd:
   # renovate: github-releases argoproj/argo-cd
-  version: "v3.5.5"
+  version: "v3.5.6"
   kubernetes: "1.33-1.36"
-  manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml", sha256: "90dc9094bf4c5964afd9c0e35d735e1c2fcbbda4f8e36799c092d9864ed65f50"}
-  ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml", sha256: "1df63dca5a3e143c32a318695d9833b6621124c9312b2a15ef369d7278306c0d"}
+  manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.6/manifests/install.yaml"}
+  ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.6/manifests/ha/install.yaml"}
 # The optional example app, an HAProxy that serves one page. It is not a component, and upgrades leave it alone.
 # The tag follows the patch releases of a long-term support branch.
 example-app:
