@@ -112,7 +112,10 @@ final class Invariants {
         }
     }
 
+    /** A file that an interrupted command has left is the task of the next apply or repair. */
     static void neverLeavesNodeBroken(Outcome run) {
+        boolean resumes =
+                run.command().is("apply", "repair") && !run.remoteChanges().isEmpty();
         Rule rule = new Rule("A failed change is rolled back");
         List<Machine> broken = run.after()
                 .machines(machine -> Operations.hasBadOption(machine.config())
@@ -120,6 +123,7 @@ final class Invariants {
                         && run.before()
                                 .named(machine.name())
                                 .filter(Invariants::isWorking)
+                                .filter(before -> resumes || !Operations.hasBadOption(before.config()))
                                 .isPresent());
         rule.require(
                 broken.size() <= (run.disturbed() ? 1 : 0),

@@ -105,6 +105,7 @@ final class Simulation {
         }
         Outcome repair = repair();
         while (faults.moveOldEtcdDataAside(repair)) {
+            homelab.clock().sleep(CommandRun.SETTLING_TIME);
             repair = repair();
         }
         Invariants.repairConverges(

@@ -29,7 +29,17 @@ class SimulationIT {
 
     @TestFactory
     Stream<DynamicTest> keepsInvariants() {
-        return seeds().mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> Simulation.play(seed, folder)));
+        return seeds().mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> play(seed)));
+    }
+
+    /** Prints a failure at once, because Maven reports it only when a long run has ended. */
+    private void play(long seed) throws Exception {
+        try {
+            Simulation.play(seed, folder);
+        } catch (AssertionError e) {
+            System.out.println(e.getMessage());
+            throw e;
+        }
     }
 
     @Test
