@@ -15,6 +15,7 @@ import dev.hearth.simulator.fixture.InterceptedAdapters;
 import dev.hearth.simulator.fixture.KillSwitch;
 import dev.hearth.simulator.model.GroundTruth;
 import dev.hearth.simulator.model.ReplicatedStorage;
+import dev.hearth.simulator.model.UnmountedDisk;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -176,6 +177,20 @@ class VolumeCopiesIT extends AbstractCommandTest {
         assertFalse(output().contains("lost permanently") || output().contains("empty volume"), this::output);
         assertEquals(8, countHealthyCopies());
         assertEquals(ExitCodes.OK, run("repair", plan, "--dry-run"), this::output);
+    }
+
+    @Test
+    void repairRestartsK3sWithoutWaitingForInstanceThatLostItsDisk() throws Exception {
+        deployOn("node2", "node3", "node4");
+        adapters.homelab().setPower("node4", false);
+        var _ = new UnmountedDisk(adapters.homelab().world().findNode("node4").orElseThrow(), GroundTruth.STORAGE);
+        adapters.homelab().setPower("node4", true);
+        sleep(Duration.ofMinutes(3));
+        addOption();
+
+        assertEquals(ExitCodes.OK, run("repair", plan, "--accept-volume-loss"), this::output);
+
+        assertEquals(6, countHealthyCopies());
     }
 
     @Test

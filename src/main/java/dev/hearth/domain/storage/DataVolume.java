@@ -59,6 +59,15 @@ public record DataVolume(
         return new DataVolume(namespace, name, kind, source, size, location, 0, true, List.of(), LastBackup.UNKNOWN);
     }
 
+    /** Returns this volume with those of the given copies that belong to it marked as failed. */
+    public DataVolume withFailed(List<VolumeCopy> failed) {
+        List<VolumeCopy> marked = copies.stream()
+                .map(copy -> failed.contains(copy) ? copy.asFailed() : copy)
+                .toList();
+        return new DataVolume(
+                namespace, name, kind, source, size, location, desiredCopies, attached, marked, lastBackup);
+    }
+
     /** Returns namespace/name. */
     public String title() {
         return namespace.isEmpty() ? name : namespace + "/" + name;

@@ -41,6 +41,10 @@ public record VolumeCopy(
         return state == State.REBUILDING || state == State.NOT_READY;
     }
 
+    VolumeCopy asFailed() {
+        return new VolumeCopy(name, node, State.FAILED, primary, progress, localClaims);
+    }
+
     public boolean isHealthy() {
         return state == State.HEALTHY;
     }

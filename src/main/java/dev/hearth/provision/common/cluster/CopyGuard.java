@@ -14,6 +14,7 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.common.context.ApiFailover;
 import dev.hearth.provision.common.context.StepPorts;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ public record CopyGuard(ClusterSpec spec, NodeSpec node, StepPorts ports) {
      */
     public void requireOtherCopy(StepContext context) throws ProblemException, InterruptedException {
         Optional<Problem> problem = LastHealthyCopy.findProblem(
-                node.name(), read(context).inventory().volumes());
+                node.name(), readWithDisks(context).inventory().volumes());
         if (problem.isPresent()) {
             throw problem.get().withRetry(RetryHint.SOON).asException();
         }
@@ -55,7 +56,7 @@ public record CopyGuard(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     }
 
     private List<DataVolume> findRecovering(StepContext context) throws ProblemException, InterruptedException {
-        NodeCopies copies = read(context);
+        NodeCopies copies = readWithDisks(context);
         List<DataVolume> degraded = copies.volumes()
                 .filter(volume -> volume.attached() && copies.isHealthyHere(volume) && !volume.hasAllCopies())
                 .toList();
@@ -80,6 +81,29 @@ public record CopyGuard(ClusterSpec spec, NodeSpec node, StepPorts ports) {
                 api.nodes().stream().map(KubernetesNode::name).collect(Collectors.toCollection(HashSet::new));
         ReplacedDisks.list(api.objects()).forEach(replaced -> nodes.remove(replaced.node()));
         return nodes;
+    }
+
+    /**
+     * Counts a database instance without its directory as failed. Kubernetes shows it as starting, but only the end of
+     * a repair replaces it, so a restart in that repair would wait for it in vain.
+     */
+    private NodeCopies readWithDisks(StepContext context) throws ProblemException, InterruptedException {
+        StorageInventory inventory = read(context).inventory();
+        List<VolumeCopy> missing = new ArrayList<>();
+        for (DatabaseInstance instance : DatabaseInstance.listIn(inventory)) {
+            List<VolumeObject> own = inventory.persistentVolumes().stream()
+                    .filter(instance::uses)
+                    .toList();
+            if (instance.copy().state() == VolumeCopy.State.NOT_READY
+                    && !VolumeDirectory.list(own, spec, Set.of(), ports, context).stream()
+                            .allMatch(VolumeDirectory::exists)) {
+                missing.add(instance.copy());
+            }
+        }
+        List<DataVolume> volumes = inventory.volumes().stream()
+                .map(volume -> volume.withFailed(missing))
+                .toList();
+        return new NodeCopies(node.name(), new StorageInventory(volumes, inventory.persistentVolumes()));
     }
 
     /** Returns the current copies. */
