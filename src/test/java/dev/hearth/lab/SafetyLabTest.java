@@ -279,6 +279,20 @@ class SafetyLabTest {
         awaitVolumeOn("node4");
     }
 
+    @Test
+    @Order(14)
+    void leavesRemovedNodeEmptyWhenOlderPlanMeetsClusterWithoutQuorum() throws IOException {
+        HearthCli third = HearthCli.in(Files.createDirectory(folder.resolve("third")));
+        Files.writeString(third.plan().path(), currentPlan + "k3s: {labels: [room=cellar]}\n");
+        Lab.ssh("node2", "systemctl stop k3s");
+        Lab.ssh("node3", "systemctl stop k3s");
+
+        CommandResult result = third.run("apply");
+
+        assertEquals(List.of("plan-stale"), result.failureCodes(), result.output());
+        Lab.ssh("node5", "test ! -e /usr/local/bin/k3s");
+    }
+
     /** Waits until the app has written its file on a node, and returns the directory of its volume. */
     private static String awaitVolumeOn(String node) {
         String find = "dirname /var/lib/rancher/k3s/storage/*_default_notes/list";

@@ -161,4 +161,18 @@ class StorageLabTest {
     void forwardAuthenticationProtectsService() throws IOException {
         ForwardAuthScenario.run(hearth);
     }
+
+    @Test
+    @Order(10)
+    void removesNodeOfPrimaryWithoutLosingRows() {
+        String node = database.readyInstances().get(database.primary());
+
+        hearth.run("remove-node", node, "--confirm", node, "--accept-quorum")
+                .assertSuccess()
+                .report("remove the primary's node");
+
+        database.awaitWrite("insert into notes values (" + (ROWS + 2) + ") on conflict do nothing");
+        database.awaitRowsOnEveryInstance(ROWS + 2);
+        assertFalse(hearth.kubectl().nodeNames().contains(node));
+    }
 }
