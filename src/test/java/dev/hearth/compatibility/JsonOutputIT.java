@@ -130,7 +130,7 @@ class JsonOutputIT {
     @Test
     void usesPlatformWithOutputAndManifestsOfThirdRelease() throws Exception {
         try (SimulatedCli cli = new SimulatedCli(directory, ThirdReleaseScenarios.K3S_SETTINGS_PLAN)) {
-            ThirdReleaseScenarios.pinReleasedTraefik(cli);
+            ThirdReleaseScenarios.pinReleasedVersions(cli);
             ThirdReleaseScenarios.platform(cli);
 
             assertReleasedOutput("v3/json/platform", cli);

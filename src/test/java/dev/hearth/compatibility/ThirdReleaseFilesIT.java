@@ -94,7 +94,7 @@ class ThirdReleaseFilesIT {
                 .orElseThrow();
         try (SimulatedCli cli = new SimulatedCli(directory, ThirdReleaseScenarios.K3S_SETTINGS_PLAN);
                 GitRemote repository = cli.repository()) {
-            ThirdReleaseScenarios.pinReleasedTraefik(cli);
+            ThirdReleaseScenarios.pinReleasedVersions(cli);
             repository.commit(
                     "main", ReleasedFixtures.tree("v3/repository"), List.of(), "Import the released repository");
             cli.simulator.recoveryKits().write(Path.of("~/previous.kit.age"), PASSPHRASE, kit);

@@ -4,6 +4,7 @@ package dev.hearth.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import java.io.IOException;
 import java.util.HashMap;
@@ -18,8 +19,8 @@ final class ThirdReleaseScenarios {
 
     private ThirdReleaseScenarios() {}
 
-    /** Pins the Traefik version of the third release, because a new cluster would get the bundled one. */
-    static void pinReleasedTraefik(SimulatedCli cli) {
+    /** Pins the versions of the third release, because a new cluster would get the bundled ones. */
+    static void pinReleasedVersions(SimulatedCli cli) {
         Releases bundled = cli.simulator.homelab().artifacts().loadReleases(DownloadSources.upstream());
         Map<String, Releases.Component> components = new HashMap<>(bundled.components());
         components.put(
@@ -28,6 +29,14 @@ final class ThirdReleaseScenarios {
                         "v3.7.14",
                         "docker.io/library/traefik:v3.7.14",
                         bundled.component("traefik").files()));
+        Releases.Component argoCd = bundled.component("argo-cd");
+        Map<String, ReleaseFile> files = new HashMap<>(argoCd.files());
+        files.replaceAll((_, file) -> new ReleaseFile(
+                file.name().replace(argoCd.version(), "v3.5.5"),
+                file.url().replace(argoCd.version(), "v3.5.5"),
+                file.sha256(),
+                file.checksums()));
+        components.put("argo-cd", new Releases.Component("v3.5.5", null, files));
         Releases released =
                 new Releases(bundled.k3s(), bundled.kubeVip(), components, bundled.exampleAppImage(), Map.of());
         cli.simulator.homelab().setBundledReleases(released);
