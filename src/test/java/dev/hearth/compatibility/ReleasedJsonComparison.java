@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -64,8 +65,13 @@ final class ReleasedJsonComparison {
         List<JsonNode> unmatched = new ArrayList<>(
                 current.stream().map(ReleasedJsonComparison::parse).toList());
         List<String> missing = new ArrayList<>();
+        Set<JsonNode> overAtOnce = findWaitsThatWereOverAtOnce(released, unmatched);
         for (String line : released) {
             JsonNode expected = parse(line);
+            if (overAtOnce.contains(expected.path("step"))
+                    && (isEvent(expected, "step-acting") || isEvent(expected, "step-done"))) {
+                continue;
+            }
             IntStream.range(0, unmatched.size())
                     .filter(i -> matchesLine(expected, unmatched.get(i)))
                     .findFirst()
@@ -78,6 +84,24 @@ final class ReleasedJsonComparison {
                                             .toList()));
         }
         return missing;
+    }
+
+    /** Returns the steps that only waited in the recording, and whose first probe now came late enough to succeed. */
+    private static Set<JsonNode> findWaitsThatWereOverAtOnce(List<String> released, List<JsonNode> current) {
+        return released.stream()
+                .map(ReleasedJsonComparison::parse)
+                .filter(line ->
+                        isEvent(line, "step-acting") && line.path("changes").isEmpty())
+                .filter(line ->
+                        current.stream().anyMatch(now -> isEvent(now, "step-satisfied") && hasSame("step", line, now)))
+                .filter(line ->
+                        current.stream().noneMatch(now -> isEvent(now, "step-acting") && hasSame("step", line, now)))
+                .map(line -> line.path("step"))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isEvent(JsonNode line, String event) {
+        return line.path("event").asText().equals(event);
     }
 
     private static boolean matchesLine(JsonNode expected, JsonNode actual) {

@@ -75,6 +75,11 @@ class StorageJourneyIT {
         backUpVolumesAndDeleteOneReplica();
         click("cluster-refresh");
         awaitHeadline("3 of 4 volumes would survive the loss of any one node.");
+        // An earlier check may still be on screen, with the same headline and a database instance that is rebuilding.
+        Fx.await(
+                "the backups are shown",
+                () -> find("storage-volumes").lookupAll(".label").stream()
+                        .anyMatch(node -> node instanceof Labeled label && "5 h ago".equals(label.getText())));
         Fx.await("the rebuild is shown", () -> find("storage-volumes").lookup(".storage-copy:busy") != null);
         PageState state = show("storage");
         state.assertShows("storage-risk", "The data of notes/data is only on node");
