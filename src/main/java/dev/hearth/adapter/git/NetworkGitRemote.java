@@ -187,13 +187,17 @@ final class NetworkGitRemote implements GitRemote {
             String remoteOutput = transport
                     .push(NullProgressMonitor.INSTANCE, List.of(update))
                     .getMessages();
-            checkPushResult(update, branch, remoteOutput);
+            // A push that loses a race on the server is rejected like a forbidden one, in each host's own words.
+            boolean branchMoved = update.getStatus() == RemoteRefUpdate.Status.REJECTED_OTHER_REASON
+                    && !Objects.equals(head, listRefs(transport).get(Constants.R_HEADS + branch));
+            checkPushResult(update, branch, branchMoved, remoteOutput);
             return target.name();
         });
     }
 
     /** The status says only that a hook declined the push. The reason is in the server's output, which is appended. */
-    private void checkPushResult(RemoteRefUpdate update, String branch, String remoteOutput) throws ProblemException {
+    private void checkPushResult(RemoteRefUpdate update, String branch, boolean branchMoved, String remoteOutput)
+            throws ProblemException {
         String message = Objects.requireNonNullElse(
                         update.getMessage(), update.getStatus().name())
                 + remoteOutput
@@ -203,7 +207,7 @@ final class NetworkGitRemote implements GitRemote {
                                 + line.replaceAll("\\e\\[[0-9;]*[A-Za-z]|\\p{Cntrl}", "")
                                         .strip())
                         .collect(Collectors.joining());
-        switch (update.getStatus()) {
+        switch (branchMoved ? RemoteRefUpdate.Status.REJECTED_REMOTE_CHANGED : update.getStatus()) {
             case OK, UP_TO_DATE -> {}
             case REJECTED_NONFASTFORWARD, REJECTED_REMOTE_CHANGED ->
                 throw Problem.blocking(ProblemCode.GIT_NON_FAST_FORWARD, Map.of("url", url, "branch", branch))

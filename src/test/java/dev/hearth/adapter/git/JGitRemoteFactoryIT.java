@@ -268,6 +268,20 @@ class JGitRemoteFactoryIT {
     }
 
     @Test
+    void reportsPushThatLosesRaceOnServerAsTemporary() throws Exception {
+        GitRemote git = openAuthorizedRemote();
+        git.commit("main", FILES, List.of(), "First");
+        AtomicReference<String> concurrentCommit = new AtomicReference<>();
+        host.duringPush = () -> concurrentCommit.set(commitAsAnotherUser());
+
+        Problem moved = problemOf(() -> git.commit("main", Map.of("README.md", "mine\n"), List.of(), "Mine"));
+
+        assertEquals(ProblemCode.GIT_NON_FAST_FORWARD, moved.code());
+        assertEquals(RetryHint.SOON, moved.retry());
+        assertEquals(concurrentCommit.get(), git.heads().get("main"));
+    }
+
+    @Test
     void rejectsUnknownAndChangedHostKeys() throws Exception {
         GitRemote git = openOverSsh(null);
         authorize(git.publicKey().orElseThrow());

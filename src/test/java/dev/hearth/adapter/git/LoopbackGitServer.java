@@ -52,6 +52,9 @@ final class LoopbackGitServer implements AutoCloseable {
     /** Runs once, between a client's fetch and its push. */
     volatile Runnable beforePush = () -> {};
 
+    /** Runs after the server has received a push, and before it updates the branch. */
+    volatile Runnable duringPush = () -> {};
+
     LoopbackGitServer(Path folder, KeyPair hostKey) throws Exception {
         // Otherwise JGit spends seconds measuring the file system, and saves the result in the user's home.
         IsolatedSystemReader.install();
@@ -147,6 +150,7 @@ final class LoopbackGitServer implements AutoCloseable {
                 beforePush = () -> {};
                 ReceivePack pack = new ReceivePack(repository);
                 pack.setBiDirectionalPipe(bidirectional);
+                pack.setPreReceiveHook((_, _) -> duringPush.run());
                 if (!hookRefusal.isEmpty()) {
                     pack.setPreReceiveHook((receiver, commands) -> {
                         receiver.sendMessage(hookRefusal);

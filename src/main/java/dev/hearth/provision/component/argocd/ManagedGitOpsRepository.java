@@ -18,10 +18,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
-/** Commits plan changes to the repository that Hearth wrote earlier. The user's edits are kept. */
-record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim claim) implements GitOpsRepository {
+/**
+ * Commits plan changes to the repository that Hearth wrote earlier. The user's edits are kept.
+ *
+ * @param commitLock makes parallel steps take turns, because each commit rewrites the index that it has just read
+ */
+record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim claim, Lock commitLock)
+        implements GitOpsRepository {
+    ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim claim) {
+        this(repository, claim, new ReentrantLock());
+    }
+
     @Override
     public Map<ObjectRef, FileState> statesForUpdate(List<TrackedObject> objects)
             throws ProblemException, InterruptedException {
@@ -102,6 +113,7 @@ record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim clai
 
     @Override
     public void write(List<TrackedObject> objects) throws ProblemException, InterruptedException {
+        commitLock.lockInterruptibly();
         try (GitRemote git = repository.open()) {
             Map<String, String> changed = objects.stream()
                     .collect(Collectors.toMap(
@@ -116,6 +128,8 @@ record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim clai
                     customized.index().filesAfterWriting(changed, customized.mergeAll(changed)),
                     List.of(),
                     "Update " + countManifests(objects.size()) + " to match the plan of " + claim.cluster());
+        } finally {
+            commitLock.unlock();
         }
     }
 
@@ -132,6 +146,7 @@ record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim clai
 
     @Override
     public void remove(List<ObsoleteObject> objects) throws ProblemException, InterruptedException {
+        commitLock.lockInterruptibly();
         try (GitRemote git = repository.open()) {
             List<String> paths =
                     objects.stream().map(ManagedGitOpsRepository::path).toList();
@@ -143,6 +158,8 @@ record ManagedGitOpsRepository(PlannedGitRepository repository, BranchClaim clai
                     paths,
                     "Remove " + countManifests(objects.size()) + " that the plan of " + claim.cluster()
                             + " no longer includes");
+        } finally {
+            commitLock.unlock();
         }
     }
 

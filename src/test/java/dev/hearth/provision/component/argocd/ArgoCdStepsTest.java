@@ -36,6 +36,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -260,6 +265,29 @@ class ArgoCdStepsTest {
         fixture.deleteAsUser(FILE);
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.USER_MODIFIED), gitOps.statesForUpdate(changed));
         assertEquals(Set.of(desired.ref()), gitOps.removed(List.of(desired.ref(), ArgoCdManifests.INITIAL_PASSWORD)));
+    }
+
+    @Test
+    void keepsIndexEntriesOfStepsThatCommitInParallel() throws Exception {
+        fixture.run(repositoryStep());
+        ManagedGitOpsRepository gitOps = new ManagedGitOpsRepository(fixture.repository(), ArgoCdFixture.claim("home"));
+        List<ObjectRef> objects = IntStream.range(0, 50)
+                .mapToObj(number -> new ObjectRef("v1", "ConfigMap", "traefik", "parallel-" + number))
+                .toList();
+        List<Callable<ObjectRef>> steps = objects.stream()
+                .<Callable<ObjectRef>>map(object -> () -> {
+                    gitOps.write(List.of(new GitOpsRepository.TrackedObject(
+                            "traefik", ArgoCdManifests.configMap(object, Map.of("a", "b")))));
+                    return object;
+                })
+                .toList();
+
+        try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+            for (Future<ObjectRef> step : threads.invokeAll(steps)) {
+                String path = GitOpsLayout.path("traefik", step.get());
+                assertTrue(mainBranch().get(".hearth").contains(path), path);
+            }
+        }
     }
 
     @Test
