@@ -134,6 +134,10 @@ class CompatibilityLabTest {
 
         if (firstCommand.equals("upgrade")) {
             upgrade(current);
+            current.kubectl().awaitPodsReady();
+            // An upgrade does not store the plan, which now names another releases file. The first apply does.
+            CommandResult first = current.run("apply").assertSuccess();
+            assertEquals(List.of("desktop/recovery-kit", "cluster/record-plan"), first.changedSteps(), first.output());
         } else {
             current.run(firstCommand).assertSuccess().report(firstCommand + " with the current version");
         }
